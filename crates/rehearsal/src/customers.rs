@@ -11,7 +11,7 @@ use crate::trials::traffic::{self, PATIENCE_US, SLOW_US, Traffic};
 use api::Timestamp;
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
-use lab::tracing::{RequestTrace, Seen};
+use lab::request_trace::{RequestTrace, Seen};
 use lab::{HttpReply, RequestId};
 use support::Rc;
 use terminal::Workbench;

@@ -8,7 +8,7 @@ use crate::words::{self, Translation};
 use crate::{bounded, course_file};
 use anyhow::{Context, Result, ensure};
 use authoring::validation::{Extent, Validator};
-use authoring::{advice, namesake, routes, translation};
+use authoring::{lint, name_collision, routes, translation};
 use lesson::coaching::common;
 use lesson::format::course::{self, Course};
 use lesson::format::path::from_link;
@@ -106,17 +106,17 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
         (found, say!("enxame.check.course", count = course.lessons().count()))
     } else {
         let text = &attached(file, text);
-        let (lesson, mut found) = advice::review(&name, text, &|id| is_beside(file, id));
+        let (lesson, mut found) = lint::review(&name, text, &|id| is_beside(file, id));
         if lesson.is_student_edition {
             return (found, say!("enxame.check.students"));
         }
-        if advice::is_playable(&found) {
+        if lint::is_playable(&found) {
             let proven = validate(&name, &lesson, extent);
-            found = advice::with_validation(&found, &proven);
+            found = lint::with_validation(&found, &proven);
         }
-        found.extend(advice::unattached(&name, text));
+        found.extend(lint::unattached(&name, text));
         if is_namesake(&format!("{}.md", lesson.id), text) {
-            found.extend(namesake::warning(&name, text));
+            found.extend(name_collision::warning(&name, text));
         }
         let lucky = found.iter().any(|found| found.code == "W213");
         let proven = say!("enxame.check.proven", count = lesson.steps.len());

@@ -3,7 +3,7 @@
 use crate::destination::{Destination, Replace};
 use crate::teach::{find_lesson, parse_lesson, tell, with_our_figures};
 use anyhow::Result;
-use authoring::advice;
+use authoring::lint;
 use authoring::readiness::Readiness;
 use lesson::format::edition::{for_students, in_mode};
 use lesson::{Diagnostic, Lesson, Mode, Severity};
@@ -80,8 +80,8 @@ impl Options {
 
 /// The errors after which a printout could show what its teacher meant to hide.
 fn leaks(name: &str, text: &str, lesson: &Lesson) -> Vec<Diagnostic> {
-    let (_, mut found) = advice::review(name, text, &|_| true);
+    let (_, mut found) = lint::review(name, text, &|_| true);
     found.retain(|it| it.severity == Severity::Error);
-    found.retain(|it| lesson.is_teachers_only() || it.code == advice::LEAK);
+    found.retain(|it| lesson.is_teachers_only() || it.code == lint::LEAK);
     found
 }

@@ -1,7 +1,7 @@
 //! Reads files below the folder of a course page, without following any symbolic link.
 
-use authoring::intake::{Handed, LEFT_OUT, MAX_EACH};
-use authoring::omission::Reason;
+use authoring::file_import::{Handed, LEFT_OUT, MAX_EACH};
+use authoring::skipped_file::Reason;
 use std::fs;
 use std::path::Path;
 

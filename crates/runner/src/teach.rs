@@ -289,7 +289,9 @@ fn lesson_text(file: &str, lessons: &Path) -> Option<String> {
 
 /// Whether a lesson has nothing but this name in common with one of the course.
 pub(crate) fn is_namesake(name: &str, text: &str) -> bool {
-    authoring::namesake::is_namesake(name, text, &|file| course::text(file).map(str::to_owned))
+    authoring::name_collision::is_namesake(name, text, &|file| {
+        course::text(file).map(str::to_owned)
+    })
 }
 
 /// Writes a recorded lesson, and tells its findings under its name. Whether none is an error.

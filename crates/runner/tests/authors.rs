@@ -7,7 +7,7 @@
 
 mod common;
 
-use authoring::advice;
+use authoring::lint;
 use authoring::validation::{Extent, Validator};
 use lesson::Lesson;
 use lesson::format::encoding;
@@ -34,11 +34,11 @@ fn findings(text: &str) -> Vec<lesson::Diagnostic> {
 }
 
 fn findings_within(extent: Extent, text: &str) -> Vec<lesson::Diagnostic> {
-    let (lesson, found) = advice::review("", text, &|_| false);
-    let is_playable = advice::is_playable(&found);
+    let (lesson, found) = lint::review("", text, &|_| false);
+    let is_playable = lint::is_playable(&found);
     let proven =
         if is_playable { Validator::new("", &lesson, extent).finish() } else { Vec::new() };
-    advice::with_validation(&found, &proven)
+    lint::with_validation(&found, &proven)
 }
 
 #[test]
@@ -149,7 +149,7 @@ fn the_cluster_is_blamed_only_if_all_machines_have_the_other_names() {
     let lines = |cluster: &str, first: &str, second: &str| {
         let lesson = text("base.md").replace("1 manager, 1 worker", cluster);
         let lesson = lesson.replace("node1", second).replace("@wait 1s", &format!("@cut {first}"));
-        let (_, found) = advice::review("", &lesson, &|_| false);
+        let (_, found) = lint::review("", &lesson, &|_| false);
         Vec::from_iter(found.iter().map(|finding| finding.place.line))
     };
     assert_eq!(lines("3 managers", "node2", "node1"), [5]);
@@ -213,7 +213,7 @@ fn saved(text: &str) -> Vec<(&'static str, Vec<u8>)> {
 fn lessons_are_read_as_they_were_meant() {
     let places = regex::Regex::new(r"(line|column|\bat): \d+|file_lines: .*?]").unwrap();
     let meant = |text: &str| {
-        places.replace_all(&format!("{:?}", advice::review("", text, &|_| false)), "").into_owned()
+        places.replace_all(&format!("{:?}", lint::review("", text, &|_| false)), "").into_owned()
     };
     for file in ["base.md", "loja.md", "queda.md"] {
         let good = text(file);

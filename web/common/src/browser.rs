@@ -1,6 +1,6 @@
 //! What both programs ask of the browser: the date, and files by their addresses.
 
-use authoring::intake::github::{MAX_READ, Reply};
+use authoring::file_import::github::{MAX_READ, Reply};
 use lesson::format::attached::{attach, missing_figures};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

@@ -7,7 +7,7 @@ use lesson::format::encoding::decode;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// Bytes of a file that goes to a machine. They become part of the work, which the browser keeps.
-pub const FOR_MACHINE: usize = authoring::intake::MAX_EACH;
+pub const FOR_MACHINE: usize = authoring::file_import::MAX_EACH;
 
 /// A file that was read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,17 +11,17 @@ mod frame;
 pub mod hand_out;
 pub mod recording;
 pub mod rehearsing;
-mod sight;
+mod shown_request;
 mod survey;
 
 pub use authoring::Recipe;
 pub use frame::*;
 pub use lab::{ProxyRule, Swarm};
-pub use sight::Sight;
+pub use shown_request::Sight;
 pub use survey::Survey;
 
 use api::Timestamp;
-use authoring::intake::github::Reply;
+use authoring::file_import::github::Reply;
 use files::Read;
 use grading::{Answers, Report};
 use lesson::format::bundle::Bundle;

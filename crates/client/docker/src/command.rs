@@ -73,10 +73,10 @@ impl Command {
     pub(crate) fn carry_out(&self, cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
         cx.no_effect(|| crate::effect::of_flags(self.flags, parsed));
         #[cfg(feature = "asked")]
-        crate::asked::running(self.path);
+        crate::flag_usage::running(self.path);
         let flow = (self.start)(cx, parsed);
         #[cfg(feature = "asked")]
-        crate::asked::running("");
+        crate::flag_usage::running("");
         flow?;
         if self.state == State::Modelled { Ok(()) } else { not_modelled(self.path) }
     }

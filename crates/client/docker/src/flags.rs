@@ -237,7 +237,7 @@ impl Flag {
 }
 
 #[cfg(feature = "asked")]
-use crate::asked::note;
+use crate::flag_usage::note;
 #[cfg(not(feature = "asked"))]
 const fn note(_: &str) {}
 

@@ -47,8 +47,6 @@
     reason = "a question has one right kind of answer; every other kind is one and the same error"
 )]
 
-#[cfg(feature = "asked")]
-pub mod asked;
 mod attach;
 mod builder;
 mod buildx;
@@ -61,6 +59,8 @@ mod container;
 mod context;
 mod effect;
 mod endpoint;
+#[cfg(feature = "asked")]
+pub mod flag_usage;
 mod flags;
 mod format;
 mod groups;

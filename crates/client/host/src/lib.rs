@@ -6,12 +6,12 @@
 pub mod binds;
 mod copy;
 pub mod cron;
-pub mod elsewhere;
 mod journal;
 pub mod machine;
 pub mod nfs;
 pub mod privileged;
 mod processes;
+pub mod provisioning;
 pub mod ssh;
 pub mod system;
 mod systemd;
@@ -160,7 +160,7 @@ pub fn is_program(name: &str) -> bool {
 
 /// Whether the machines have a program.
 fn has(name: &str) -> bool {
-    NAMES.contains(&name) || elsewhere::NAMES.contains(&name) || sh::names().contains(&name)
+    NAMES.contains(&name) || provisioning::NAMES.contains(&name) || sh::names().contains(&name)
 }
 
 /// Names of these programs, for completion.
@@ -235,7 +235,7 @@ pub fn start(
         "ufw" => ufw::ufw(system, args),
         "journalctl" => journal::journalctl(system, argv),
         "timedatectl" => systemd::timedatectl(system, args),
-        name if elsewhere::NAMES.contains(&name) => elsewhere::prepare(system, exec, args),
+        name if provisioning::NAMES.contains(&name) => provisioning::prepare(system, exec, args),
         "systemctl" => systemd::systemctl(system, args),
         "hostnamectl" => systemd::hostnamectl(system, args),
         "service" => match args {

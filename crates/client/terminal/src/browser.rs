@@ -15,7 +15,7 @@ pub use address::Address;
 use crate::drive::Asker;
 use crate::workbench::Workbench;
 use api::Timestamp;
-use lab::tracing::{Occasion, RequestTrace, Station};
+use lab::request_trace::{Occasion, RequestTrace, Station};
 use lab::{HttpOutcome, HttpReply, Origin, RequestId};
 use os::connection::Pool;
 pub use os::tls::Flaw;

@@ -1,6 +1,6 @@
 //! Tab: commands, flags, names of the lab's objects, files.
 
-use crate::words;
+use crate::lab_commands;
 use crate::workbench::Workbench;
 use host;
 use lab::Machine;
@@ -65,7 +65,7 @@ impl Workbench {
             [] | [_] if !current.contains('/') => {
                 let mut all = names(&sh::names());
                 all.extend(names(host::NAMES));
-                all.extend(names(&words::names()));
+                all.extend(names(&lab_commands::names()));
                 all.retain(|name| name.chars().next().is_some_and(|c| c.is_ascii_alphabetic()));
                 // `dock` and Tab give `docker ` with its blank
                 all.retain(|name| name != "docker-compose" || current.starts_with("docker-"));
@@ -74,7 +74,7 @@ impl Workbench {
             [command, ..] if command == "docker" || command == "docker-compose" => {
                 self.docker_choices(place, words)
             }
-            [command, ..] if words::find(&[command.clone(), String::new()]).is_some() => {
+            [command, ..] if lab_commands::find(&[command.clone(), String::new()]).is_some() => {
                 self.machine_names()
             }
             [command, ..] if command == "ssh" || command == "ping" => self.machine_names(),

@@ -4,8 +4,8 @@
 use crate::editor_program::Nano;
 use crate::finished::WorkbenchEvent;
 use crate::interpreter::interpreter;
+use crate::lab_commands::{self, OutsideWord, Word};
 use crate::session::{At, Program, Watch};
-use crate::words::{self, OutsideWord, Word};
 use crate::workbench::{Workbench, is_unattended};
 use host::{Launch, complaining, daemon, done, failed, lacking, refused, script};
 use lab::{Fault, FaultError, Machine};
@@ -23,7 +23,7 @@ impl Workbench {
         is_piped: bool,
     ) -> Start {
         let argv = &exec.argv;
-        if let Some(word) = words::find(argv).filter(|_| !is_unattended(at.terminal)) {
+        if let Some(word) = lab_commands::find(argv).filter(|_| !is_unattended(at.terminal)) {
             return self.lab_word(at, word, argv);
         }
         let args: Vec<&str> = argv.iter().skip(1).map(String::as_str).collect();
@@ -52,7 +52,7 @@ impl Workbench {
                     let argv = [&[path], &argv[1..]].concat();
                     self.script(at, on, &sh::Exec { argv, ..exec.clone() })
                 }
-                None => host::elsewhere::advice(name).map(Program::Host),
+                None => host::provisioning::advice(name).map(Program::Host),
             },
         }
     }
@@ -84,9 +84,9 @@ impl Workbench {
                 match result {
                     Ok(()) => done(""),
                     Err(FaultError::NoSuchMachine(name)) => {
-                        refused(words::unknown_machine(&name), 1)
+                        refused(lab_commands::unknown_machine(&name), 1)
                     }
-                    Err(FaultError::AlreadySo) => refused(words::already_so(), 1),
+                    Err(FaultError::AlreadySo) => refused(lab_commands::already_so(), 1),
                     Err(other) => failed(format!("{other}\n"), 1),
                 }
             }

@@ -213,7 +213,7 @@ impl Workbench {
                 let origin = from.map_or(Origin::Outside, Origin::Machine);
                 let id = self.lab.request(origin, &host, port, &path);
                 let at = self.now();
-                self.lab.watch_request(id, lab::tracing::Occasion::Map(at));
+                self.lab.watch_request(id, lab::request_trace::Occasion::Map(at));
                 self.requests.insert(id, Asker::Map { at, from });
             }
             WorkbenchInput::Resize { machine, columns, rows } => {

@@ -7,7 +7,7 @@ pub use text::lesson;
 
 use super::clock::Clock;
 use super::lines::Typed;
-use authoring::{advice, translation, validation};
+use authoring::{lint, translation, validation};
 use lesson::player::script::prepare;
 use lesson::{Diagnostic, Lesson, Player, Severity};
 use std::fmt;
@@ -126,7 +126,7 @@ pub fn read(text: &str) -> Result<Option<Lesson>, String> {
     let (lesson, mut found) = Lesson::read("f.md", text);
     let sound = !found.iter().any(|d| d.severity == Severity::Error);
     if sound {
-        found.extend(advice::review("f.md", text, &|_| false).1);
+        found.extend(lint::review("f.md", text, &|_| false).1);
     }
     found.extend(translation::compare(("base.md", text::BASE), ("f.md", text)));
     let lines = u32::try_from(text.matches('\n').count()).unwrap_or(u32::MAX);

@@ -19,11 +19,11 @@
 //!
 //! Raft's own promises are [`scenarios::audit`]'s. A failure prints a transcript that replays it.
 
-mod act;
 pub mod clock;
 pub mod command;
 pub mod compose;
 pub mod dockerfile;
+mod input;
 pub mod lessons;
 pub mod lines;
 pub mod readers;
@@ -349,7 +349,7 @@ impl SeedRun {
     }
 
     fn fault(&mut self, fault: Fault) -> Result<(), String> {
-        self.tell(act::verb(&fault));
+        self.tell(input::verb(&fault));
         self.tally.faults += 1;
         self.workbench.input(WorkbenchInput::Fault(fault));
         self.look()

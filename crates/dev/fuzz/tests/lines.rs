@@ -49,13 +49,13 @@ fn lines_that_found_something_are_well_now() {
 fn the_table_of_what_is_modelled_is_true() {
     let starts = api::Release::ALL.map(|release| (release, lines::workbench_of(release)));
     let mut writer = Writer::new(7);
-    let _from_before = docker::asked::take();
+    let _from_before = docker::flag_usage::take();
     for (release, start) in starts {
         for line in writer.each_flag(release, 4) {
             lines::type_line(&mut start.clone(), &line);
         }
     }
-    let asked = docker::asked::take();
+    let asked = docker::flag_usage::take();
     // the parser itself answers `--help`
     let rows = docker::commands().into_iter().filter(|row| !matches!(&*row.flag, "" | "--help"));
     let never: BTreeSet<String> = rows

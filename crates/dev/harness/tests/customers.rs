@@ -4,7 +4,7 @@
 
 use api::SECOND_US;
 use lab::os::HttpRequest;
-use lab::tracing::{RequestTrace, Seen};
+use lab::request_trace::{RequestTrace, Seen};
 use lesson::work::Head;
 use rehearsal::customers::{Customers, INTERVAL_US, KEPT_US};
 use rehearsal::strip::{Event, EventKind, Strip, Visit};

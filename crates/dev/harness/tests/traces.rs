@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::panic, reason = "what is not there is a failed test")]
 
 use api::SECOND_US;
-use lab::tracing::{
+use lab::request_trace::{
     Cause, Detail, FailureSite, MAX_WATCHED, Network, Occasion, Party, RequestTrace, Seen, Station,
 };
 use lab::{Fault, Lab, Machine, Origin};

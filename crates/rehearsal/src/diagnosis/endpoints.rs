@@ -7,7 +7,7 @@ use crate::trials::traffic::Address;
 use api::{PortConfig, Protocol, PublishMode, SECOND_US};
 use lab::os::tls::Hello;
 use lab::os::{HttpRequest, HttpResponse};
-use lab::tracing::{Cause, RequestTrace, Station};
+use lab::request_trace::{Cause, RequestTrace, Station};
 use lab::{HttpOutcome, HttpReply, RequestId};
 use terminal::Workbench;
 use terminal::sh::quote;

@@ -10,7 +10,7 @@ use crate::report::quote;
 use crate::trials::proxy;
 use crate::trials::testbed::Testbed;
 use api::{MountKind, NodeRole};
-use lab::tracing::Cause as Obstacle;
+use lab::request_trace::Cause as Obstacle;
 use lab::{Lab, Refusal};
 use locale::{Language, say};
 

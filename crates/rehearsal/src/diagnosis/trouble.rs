@@ -5,7 +5,8 @@ use super::observation::{Observed, Status, health_check};
 use super::peers;
 use crate::report::cause::Cause;
 use crate::trials::proxy::{self, RouterLabels};
-use lab::tracing::Cause::{self as Obstacle, LoopbackOnly, NoCommonNetwork, NotListening};
+use lab::request_trace::Cause as Obstacle;
+use lab::request_trace::Cause::{LoopbackOnly, NoCommonNetwork, NotListening};
 
 /// A request that got no good answer.
 #[derive(Clone, Copy, Debug, Default)]

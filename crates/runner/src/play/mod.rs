@@ -33,7 +33,7 @@ use crate::teach::{
     deliver_recorded, find_lesson, is_namesake, parse_cluster, parse_lesson, read_work,
 };
 use anyhow::{Result, bail, ensure};
-use authoring::namesake;
+use authoring::name_collision;
 use authoring::recorder::{Recorded, Recording};
 use lesson::Lesson;
 use lesson::Work;
@@ -94,13 +94,14 @@ fn play_lesson(
 ) -> Result<()> {
     let (name, text) = find_lesson(file)?;
     // The page takes a work with the name of one of our lessons for progress in that one.
-    let kept_as = if is_namesake(&name, &text) { namesake::kept_as(&name) } else { name.clone() };
+    let kept_as =
+        if is_namesake(&name, &text) { name_collision::kept_as(&name) } else { name.clone() };
     let text = for_students(&text);
     let lesson = parse_lesson(&file.display().to_string(), &text)?;
     save.map_or(Ok(()), |file| destination::check(file, Replace::Input))?;
     let saved = save.filter(|save| save.exists()).map(read_work).transpose()?;
     let session = match saved {
-        Some(work) if work.lesson != name && work.lesson != namesake::kept_as(&name) => {
+        Some(work) if work.lesson != name && work.lesson != name_collision::kept_as(&name) => {
             bail!(say!("enxame.error.work-of-another-lesson", name, saved = work.lesson))
         }
         Some(work) => {

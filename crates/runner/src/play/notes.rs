@@ -3,7 +3,7 @@
 use super::prose::{Row, Style, rows, said};
 use super::recovery;
 use super::session::Session;
-use lesson::checks::world::Environment;
+use lesson::checks::environment::Environment;
 use lesson::format::markdown::Block;
 use lesson::{MessageFrom, Player, State, StepView};
 use locale::say;

@@ -9,7 +9,7 @@ use crate::real::{Class, Options, Plan};
 use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Context, Result, bail};
 use lesson::LabWord;
-use lesson::checks::world::Environment;
+use lesson::checks::environment::Environment;
 use lesson::script::transcript::Action;
 use locale::{Text, say, text};
 use std::collections::BTreeSet;

@@ -3,7 +3,7 @@
 use crate::clock;
 use anyhow::{Context, Result, bail, ensure};
 use authoring::recorder::Recording;
-use lesson::checks::world::Environment;
+use lesson::checks::environment::Environment;
 use lesson::playthrough::replay::ReplayError;
 use lesson::script::transcript::{Action, Transcript, Verb};
 use lesson::story::Story;

@@ -8,7 +8,7 @@ use super::survey::objects;
 use super::{Options, Plan, files, skips, typing};
 use anyhow::{Context, Result, ensure};
 use lesson::Player;
-use lesson::checks::world::Environment;
+use lesson::checks::environment::Environment;
 use lesson::script::transcript::{Action, Verb};
 use locale::say;
 use std::collections::BTreeMap;

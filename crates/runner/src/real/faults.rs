@@ -5,7 +5,7 @@ use super::site::Site;
 use super::{given, pair};
 use anyhow::{Context, Result, ensure};
 use lesson::checks::condition::Kind;
-use lesson::checks::world::{Outside, Row};
+use lesson::checks::environment::{Outside, Row};
 use locale::{Text, say, text};
 use std::io::Write;
 use std::process::Stdio;

@@ -9,7 +9,7 @@ use api::{NodeRole, Timestamp};
 use lab::View;
 use lesson::Lesson;
 use lesson::checks::condition::{Condition, Kind, Line, Select, Value};
-use lesson::checks::world::{Environment, Outside, Page, Reply, Row, Source};
+use lesson::checks::environment::{Environment, Outside, Page, Reply, Row, Source};
 use locale::say;
 use std::cell::RefCell;
 use std::collections::BTreeMap;

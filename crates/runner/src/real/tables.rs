@@ -3,7 +3,7 @@
 use super::survey::{Answers, Seen, list, objects, text};
 use api::Timestamp;
 use lesson::checks::condition::Kind;
-use lesson::checks::world::Row;
+use lesson::checks::environment::Row;
 use serde_json::Value;
 use std::collections::BTreeMap;
 

@@ -6,7 +6,7 @@ use crate::report::{Format, Report};
 use crate::teach::{find_lesson, parse_lesson};
 use anyhow::{Result, bail};
 use lesson::checks::condition::{Condition, Line};
-use lesson::checks::world::Outside;
+use lesson::checks::environment::Outside;
 use lesson::format::transcript::matches;
 use lesson::script::transcript::Entry;
 use lesson::{Diagnostic, Position, Severity, State, Step};

@@ -1,8 +1,8 @@
 //! A class shares GitHub's limits, so a clone may come in part. GitHub is a mock.
 
-use authoring::intake::Handed;
-use authoring::intake::github::{Failure, Fetching, Reply, completed_by_zip};
-use authoring::omission::Reason;
+use authoring::file_import::Handed;
+use authoring::file_import::github::{Failure, Fetching, Reply, completed_by_zip};
+use authoring::skipped_file::Reason;
 use lab::os::github::Source;
 use serde_json::json;
 

@@ -2,8 +2,8 @@
 
 use crate::{Sitting, graded, remarks, sheet_rows};
 use authoring::archive::{pack, unpack};
-use authoring::intake::{Handed, MAX_ALL, MAX_EACH, MAX_FILES, choose_with_reasons};
-use authoring::omission::{Omissions, Reason};
+use authoring::file_import::{Handed, MAX_ALL, MAX_EACH, MAX_FILES, choose_with_reasons};
+use authoring::skipped_file::{Omissions, Reason};
 use lesson::format::encoding::{FIRST_BYTES, decode, is_binary};
 use std::io::Read;
 

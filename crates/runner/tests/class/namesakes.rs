@@ -1,7 +1,7 @@
 //! A teacher's lesson with the name of one of ours grades only its own students.
 
 use crate::{File, LESSON, Sitting, answered, asked, class_of, common, count, file, teachers};
-use authoring::namesake::is_namesake;
+use authoring::name_collision::is_namesake;
 use grading::{Edition, Report};
 use lesson::Lesson;
 use lesson::work::Work;

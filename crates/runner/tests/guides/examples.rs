@@ -1,7 +1,7 @@
 //! The lessons that the guides show can be read, and every step of them is proven.
 
 use crate::page::read;
-use authoring::advice;
+use authoring::lint;
 use authoring::validation::{Extent, Validator};
 use lesson::{Diagnostic, Severity};
 
@@ -25,7 +25,7 @@ fn findings(file: &str, extent: Extent) -> Vec<Diagnostic> {
     assert!(!examples.is_empty(), "{file} shows no lesson");
     let mut all = Vec::new();
     for example in examples {
-        let (lesson, found) = advice::review(file, example, &|_| true);
+        let (lesson, found) = lint::review(file, example, &|_| true);
         assert!(!lesson.steps.is_empty());
         all.extend(found);
         all.extend(Validator::new(file, &lesson, extent).finish());

@@ -1,6 +1,6 @@
 //! Web requests from outside the machines, and their replies.
 
-use crate::tracing::RequestTrace;
+use crate::request_trace::RequestTrace;
 use api::{ContainerId, ServiceId, TaskId};
 use node::Machine;
 use serde::{Deserialize, Serialize};

@@ -2,8 +2,8 @@
 //!
 //! **Left out:** clocks that go wrong; disks that fill up by themselves: one is full or is not.
 
+use crate::decision_log::TraceEvent;
 use crate::lab::Lab;
-use crate::trace::TraceEvent;
 use crate::{Fault, FaultError, Machine};
 use api::ContainerStatusWord;
 use node::Node;

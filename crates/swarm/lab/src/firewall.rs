@@ -18,7 +18,7 @@
 
 use crate::established::Purpose;
 use crate::lab::Lab;
-use crate::tracing::Firewall;
+use crate::request_trace::Firewall;
 use crate::{FaultError, Machine, Origin, Ufw, Verdict};
 use api::Protocol;
 use node::Node;

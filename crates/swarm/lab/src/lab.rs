@@ -1,10 +1,10 @@
 //! [`Lab`]: the whole world as one value, and the methods that change it.
 
 use crate::build_view::Looked;
+use crate::decision_log::{TraceEvent, TraceLine};
 use crate::event::Event;
 use crate::request::WebRequest;
-use crate::trace::{TraceEvent, TraceLine};
-use crate::tracing::Traces;
+use crate::request_trace::Traces;
 use crate::{
     Answer, CallId, HttpReply, LabConfig, Machine, MachineConfig, Origin, RequestId, SwarmView,
     View,

@@ -19,43 +19,44 @@
 //!
 //! **Invariant:** a machine changes only by its own methods, which [`node::NodeContext`] surrounds.
 
-mod around;
+mod address_owner;
 mod build_view;
 pub mod call;
 pub mod config;
 mod container_view;
 mod datagram;
+pub mod decision_log;
 mod dns;
 mod established;
 mod event;
 pub mod fault;
 mod faults;
 mod firewall;
-pub mod flight;
+mod generated_names;
 mod github;
-mod holder;
+mod internet;
 pub mod invariants;
 mod lab;
-mod named;
 mod network;
-mod outside;
+mod nfs_transport;
+mod node_context;
 mod ports;
 mod proxies;
-mod quiet;
+pub mod raft_messages;
 mod registries;
 mod request;
-mod sharing;
+pub mod request_trace;
+mod settling;
 mod steer;
 mod step;
 mod swarms;
-pub mod trace;
-pub mod tracing;
 pub mod ufw;
 mod view;
 
 pub use call::{Hop, HttpOutcome, HttpReply, Origin, RequestId};
 pub use config::{LabConfig, MAX_MACHINES, machine_names};
 pub use container_view::VolumeView;
+pub use decision_log::{TraceEvent, TraceLine};
 pub use dns::{MAX_DOMAINS, is_domain};
 pub use engine::apps::distribution::htpasswd_on_machine as htpasswd;
 pub use engine::apps::packages;
@@ -71,18 +72,17 @@ pub use engine::registry;
 pub use engine::{DOCKERD_PID, HostStep, HostStepKind, MachineProcess, Pace, VolumeContents};
 pub use fault::{Fault, FaultError};
 pub use firewall::SWARM_PORTS;
-pub use flight::{Flight, RaftSays};
+pub use generated_names::Named;
 pub use lab::Lab;
 /// A leader's decision and its reason.
 pub use manager::{Constraint, NoRestart, Refusal, Trace as Decision, Unallocated, node_matches};
-pub use named::Named;
 pub use node::{Answer, CallId, Hardware, Machine, MachineConfig, Note};
 pub use os;
 pub use ports::{HostPort, HostServer, PortState};
 pub use proxies::ProxyRule;
+pub use raft_messages::{Flight, RaftSays};
 pub use sim::first_pace;
 pub use swarms::Swarm;
-pub use trace::{TraceEvent, TraceLine};
 pub use ufw::{Ufw, UfwAction, UfwRule, Verdict};
 pub use view::{
     ContainerView, LinkView, MachineView, PortView, RaftRole, RaftView, RingView, ServiceView,

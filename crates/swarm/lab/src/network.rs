@@ -3,7 +3,7 @@
 use crate::event::Event;
 use crate::lab::Lab;
 use crate::request::{ReplyTo, Target, WebRequest, party_of};
-use crate::tracing::{self, Cause, Detail, Network, Seen, Station};
+use crate::request_trace::{self, Cause, Detail, Network, Seen, Station};
 use crate::{CallId, HttpOutcome, Machine, Origin, RequestId};
 use api::{ContainerId, NetworkId, ServiceId};
 use engine::Asker;
@@ -122,7 +122,7 @@ impl Lab {
     fn find_address(&mut self, node: &mut Node, asker: Asker, id: RequestId, mut web: WebRequest) {
         let lost = web.http.connection.take_if(|kept| !self.lasts(kept, Some(node)));
         if let Some(lost) = lost.filter(|lost| lost.is_session) {
-            self.traces.fail(id, tracing::FailureSite::AtStation, Cause::ConnectionLost);
+            self.traces.fail(id, request_trace::FailureSite::AtStation, Cause::ConnectionLost);
             web.address = lost.address;
             web.target = Target::Back(HttpOutcome::Empty);
             return self.send_request(id, web);
@@ -163,7 +163,7 @@ impl Lab {
             let unheard = self.endpoint_called(node, caller, host);
             self.traces.add_detail(id, unheard.map(|(party, _)| Detail::Unheard(party)));
         }
-        self.traces.fail(id, tracing::FailureSite::LookUp, cause);
+        self.traces.fail(id, request_trace::FailureSite::LookUp, cause);
         self.traces.end(id, Seen::UnknownName, self.now);
     }
 
@@ -256,7 +256,7 @@ impl Lab {
         }
         let cause = self.why_unknown(node, caller, &web.address);
         let cause = cause.unwrap_or_else(|| self.why_no_route(Some(node.machine()), &web.address));
-        self.traces.fail(id, tracing::FailureSite::AtStation, cause);
+        self.traces.fail(id, request_trace::FailureSite::AtStation, cause);
         self.traces.add_detail(id, self.stranded(node, caller, web));
     }
 

@@ -1,8 +1,8 @@
 //! The rules of the proxies that run in containers, and their choices for the trace of a request.
 
-use crate::holder::Holder;
+use crate::address_owner::Holder;
 use crate::request::party_of;
-use crate::tracing::{Backend, Relay};
+use crate::request_trace::{Backend, Relay};
 use crate::{Lab, Machine, RequestId};
 use api::ContainerId;
 use engine::apps::routing::{Destination, Routing};

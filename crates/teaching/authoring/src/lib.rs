@@ -2,7 +2,7 @@
 //!
 //! | folder | from | to |
 //! |---|---|---|
-//! | [`advice`] | a lesson's text | the slips that show without playing it |
+//! | [`lint`] | a lesson's text | the slips that show without playing it |
 //! | [`validation`] | a lesson | what fails when it is played, at the line to change |
 //! | [`readiness`] | a lesson's text | the errors of both, which keep it from being handed out |
 //! | [`routes`] | a course and its lessons | what a route uses before it has explained it |
@@ -13,7 +13,7 @@
 //! | `foreign` | a command of a course's page | the same for this lab's names: [`Translator`] |
 //! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`]; or as [`pages`] |
 //! | [`identity`] | two texts | whether they are versions of one lesson |
-//! | [`namesake`] | a lesson that is named like one of ours | whether it is another lesson |
+//! | [`name_collision`] | a lesson that is named like one of ours | whether it is another lesson |
 //! | [`publish`] | a course's file and its lessons | what students get of them |
 //! | [`site`], [`scorm`] | the page's files and a course | a site, or a SCORM package |
 //! | [`archive`] | a `.zip` | its files, and back |
@@ -26,16 +26,15 @@
 //! `advice` adds slips in spite of which the page opens a lesson, so a stricter rule never locks a
 //! stored work out. `validation` plays the lesson.
 
-pub mod advice;
 pub mod archive;
 pub mod draft;
-mod foreign;
+pub mod file_import;
 pub mod identity;
 mod import;
-pub mod intake;
-pub mod namesake;
-pub mod omission;
-pub mod paper;
+pub mod lint;
+pub mod name_collision;
+mod page_commands;
+pub mod printout;
 pub mod publish;
 pub mod readiness;
 pub mod recorder;
@@ -43,15 +42,16 @@ pub mod reference;
 pub mod routes;
 pub mod scorm;
 pub mod site;
+pub mod skipped_file;
 pub mod translation;
 pub mod validation;
 
 pub use draft::recipes::Recipe;
 pub use draft::skeleton;
-pub use foreign::words::opens_shell;
-pub use foreign::{Quoted, Translator, Typed};
 pub use import::{Folder, Imported, Importer, import};
-pub use paper::html::page as html_page;
-pub use paper::pages::pages;
-pub use paper::{book, html, markdown};
+pub use page_commands::words::opens_shell;
+pub use page_commands::{Quoted, Translator, Typed};
+pub use printout::html::page as html_page;
+pub use printout::pages::pages;
+pub use printout::{book, html, markdown};
 pub use recorder::{Recorded, record};

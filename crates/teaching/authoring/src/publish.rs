@@ -1,7 +1,7 @@
 //! Makes of a teacher's course what her students get: only the lessons that it lists, each with the
 //! terms of her glossary, and each exam and homework as its student edition.
 
-use crate::advice;
+use crate::lint;
 use lesson::format::attached::attach;
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::{FILE, Route};
@@ -19,8 +19,8 @@ pub fn for_students(own: &Bundle, is_ours: &dyn Fn(&str) -> bool) -> (Bundle, Ve
     for (file, text) in &own.lessons {
         if listed().any(|listed| file_name(listed) == *file) {
             let text = attach(text, &|_| None, &course.glossary);
-            found.extend(advice::review(file, &text, &|_| true).1);
-            found.extend(advice::unattached(file, &text));
+            found.extend(lint::review(file, &text, &|_| true).1);
+            found.extend(lint::unattached(file, &text));
             students.lessons.push((file.clone(), edition::for_students(&text)));
         }
     }
@@ -68,7 +68,7 @@ mod tests {
         let lessons = lessons.map(|(file, text)| (file.to_owned(), text.clone())).into();
         let own = Bundle { course: course.into(), lessons };
         let (students, found) = for_students(&own, &|file| file == "nossa.md");
-        assert!(advice::is_playable(&found), "{found:?}");
+        assert!(lint::is_playable(&found), "{found:?}");
         let [(_, lesson), (_, exam)] = &students.lessons[..] else { panic!("{students:?}") };
         assert!(lesson.contains("muitas abelhas") && lesson.contains("--replicas 3"));
         assert!(exam.contains("muitas abelhas") && !exam.contains("--replicas 3"));

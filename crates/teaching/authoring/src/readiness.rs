@@ -1,7 +1,7 @@
 //! Decides whether a lesson may be handed out. It works a step at a time, so a page stays
 //! responsive.
 
-use crate::advice;
+use crate::lint;
 use crate::validation::{Extent, Validator};
 use lesson::{Diagnostic, Severity};
 
@@ -17,8 +17,8 @@ impl Readiness {
     /// Reviews a text, and prepares its lab.
     #[must_use]
     pub fn new(file: &str, text: &str) -> Self {
-        let (lesson, reviewed) = advice::review(file, text, &|_| true);
-        let is_playable = advice::is_playable(&reviewed) && !lesson.is_student_edition;
+        let (lesson, reviewed) = lint::review(file, text, &|_| true);
+        let is_playable = lint::is_playable(&reviewed) && !lesson.is_student_edition;
         let validator = is_playable.then(|| Validator::new(file, &lesson, Extent::WithoutTricks));
         Self { reviewed, validator }
     }
@@ -32,7 +32,7 @@ impl Readiness {
     #[must_use]
     pub fn errors(&self) -> Vec<Diagnostic> {
         let proven = self.validator.as_ref().map(Validator::found).unwrap_or_default();
-        let mut found = advice::with_validation(&self.reviewed, proven);
+        let mut found = lint::with_validation(&self.reviewed, proven);
         found.retain(|finding| finding.severity == Severity::Error);
         found
     }

@@ -1,7 +1,7 @@
 //! The student edition shows all that students should read, and nothing else.
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
-use authoring::{advice, publish};
+use authoring::{lint, publish};
 use lesson::format::bundle::Bundle;
 use lesson::format::edition::for_students;
 use lesson::format::markdown::{Block, Inline, write};
@@ -171,7 +171,7 @@ fn a_hashed_answer_takes_what_the_plain_one_takes() {
 }
 
 fn errors(text: &str) -> Vec<(&'static str, String)> {
-    let (_, found) = advice::review("a.md", text, &|_| true);
+    let (_, found) = lint::review("a.md", text, &|_| true);
     let errors = found.into_iter().filter(|it| it.severity == Severity::Error);
     errors.map(|it| (it.code, it.help)).collect()
 }

@@ -82,7 +82,7 @@ fn traps(first: &str, check: &str, commands: &[&str]) -> Vec<String> {
          ## B\n```check\nstep b\n{check}\n```\n```solution\nroot@node1 $ {solution}\n```\n"
     );
     let (lesson, read) = Lesson::read("x.md", &text);
-    assert!(authoring::advice::is_playable(&read), "{read:?}");
+    assert!(authoring::lint::is_playable(&read), "{read:?}");
     let lines = Vec::from_iter(text.lines());
     let mut traps = Vec::new();
     for finding in validation::try_haste("x.md", &lesson, 1) {

@@ -3,7 +3,7 @@
 use super::inputs::Inputs;
 use super::{has_ending, is_visible, may_hold_work};
 use authoring::archive::{self, Entry, MAX_EACH, Room, is_system_file};
-use authoring::omission::Reason;
+use authoring::skipped_file::Reason;
 use lesson::format::encoding::is_binary;
 use locale::say;
 

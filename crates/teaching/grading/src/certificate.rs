@@ -3,7 +3,7 @@
 
 use super::{Cell, Report, Row, StudentRow};
 use crate::Graded;
-use authoring::paper::{heading, html};
+use authoring::printout::{heading, html};
 use lesson::Course;
 use lesson::format::markdown::{Block, Inline};
 use lesson::work::edition;

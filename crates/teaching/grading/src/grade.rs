@@ -2,7 +2,7 @@
 //! a total that was edited in the file changes nothing.
 
 use super::Trail;
-use super::recount::End;
+use crate::replay::End;
 use lesson::player::{Failure, Player};
 use lesson::playthrough::replay::Played;
 use lesson::work::{self, Date, UserInput, Work};

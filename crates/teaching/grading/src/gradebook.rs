@@ -1,11 +1,11 @@
 //! Arranges graded attempts by student and lesson, and withholds what a question could change.
 
-use super::family::{LessonKey, Plan};
-use super::handed::base;
 use super::people::Person;
 use super::questions::Question;
 use super::report::{Cell, Column, Report, StudentRow};
 use super::row::Row;
+use crate::submission_path::base;
+use crate::text_versions::{LessonKey, Plan};
 use locale::say;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

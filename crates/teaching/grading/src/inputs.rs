@@ -1,10 +1,10 @@
 //! Sorts a class's files by their content, and accounts for each of them.
 
 use super::Row;
-use super::handed::{self, base, has_ending};
 use super::questions::digest;
 use super::report::{InputFile, plain};
 use super::text::{Origin, Text};
+use crate::submission_path::{self, base, has_ending};
 use lesson::format::course;
 use lesson::format::encoding::decode;
 use lesson::format::link::WorkError;
@@ -94,7 +94,7 @@ impl Inputs {
         if let Some(bytes) = bytes.ok().filter(|_| has_ending(file, "zip")) {
             return self.add_archive(archives, file, bytes);
         }
-        let is_loose = handed::submission(file).is_none();
+        let is_loose = submission_path::submission(file).is_none();
         match bytes.map_err(str::to_owned).and_then(decode) {
             Ok(text) if is_work(&text) || has_ending(file, "json") => self.add_works(file, &text),
             Ok(text) if is_loose && course::is_file_name(base(file)) => {
@@ -133,7 +133,7 @@ impl Inputs {
 
     /// In Moodle the folder shows that a student handed something in. Elsewhere only the file does.
     fn add_other(&mut self, file: &str, why: String) {
-        match handed::submission(file) {
+        match submission_path::submission(file) {
             Some(_) => self.files.push((file.to_owned(), Content::Other)),
             None => self.refuse(file, why),
         }
@@ -159,8 +159,8 @@ impl Inputs {
         let earlier = std::mem::take(&mut self.refused_folders);
         self.submissions.retain(|submission| !earlier.contains(&submission.file));
         let paths = self.files.iter().map(|(path, _)| path).chain(&self.folders);
-        let in_moodle = paths.filter_map(|path| handed::submission(path));
-        let elsewhere = self.folders.iter().filter(|it| handed::submission(it).is_none());
+        let in_moodle = paths.filter_map(|path| submission_path::submission(path));
+        let elsewhere = self.folders.iter().filter(|it| submission_path::submission(it).is_none());
         let folders =
             BTreeSet::from_iter(in_moodle.chain(elsewhere.map(String::as_str)).map(str::to_owned));
         // The folders within a folder come first, and their rows also stand for it.
@@ -171,7 +171,7 @@ impl Inputs {
             let why = match names.as_slice() {
                 _ if has_row => continue,
                 [] => say!("class.file.empty-folder"),
-                _ if handed::submission(&folder).is_none() => continue,
+                _ if submission_path::submission(&folder).is_none() => continue,
                 names => say!("class.file.only-others", files = plain(&names.join(", "))),
             };
             self.add_refusal(&folder, why);
@@ -181,7 +181,7 @@ impl Inputs {
 
     /// Whether anything lies among the submissions that is no lesson or course.
     pub(crate) fn has_submissions(&self) -> bool {
-        let in_moodle = |(path, _): &(String, Content)| handed::submission(path).is_some();
+        let in_moodle = |(path, _): &(String, Content)| submission_path::submission(path).is_some();
         !self.submissions.is_empty() || !self.folders.is_empty() || self.files.iter().any(in_moodle)
     }
 

@@ -4,17 +4,16 @@
 //! Texts and students are compared exactly. Where that leaves a doubt, the teacher gets a
 //! [`Question`], and the grades that it could change wait for the answer.
 
+mod activity;
 mod archives;
 mod certificate;
-mod copies;
-mod count;
-mod family;
+mod copied_work;
+mod difficult_steps;
 mod former_edition;
 pub(crate) mod grade;
 mod gradebook;
-mod handed;
-mod hurdles;
 mod identity;
+mod idle_time;
 mod inputs;
 mod keys;
 mod limit;
@@ -23,36 +22,37 @@ mod names;
 mod owners;
 mod people;
 mod questions;
-mod recount;
 mod remarks;
+mod replay;
+mod replay_cache;
 mod report;
+mod resolved;
 mod row;
-mod settled;
 mod sources;
 mod spreadsheet;
-mod tail;
+mod submission_path;
 mod text;
-mod trail;
+mod text_versions;
 
-pub use count::{Replayed, Task};
+pub use activity::{Trail, TrailLine, TrailStep};
+pub use difficult_steps::Hurdle;
 pub use grade::{Graded, Remark, StepGrade};
-pub use handed::{has_ending, is_visible, may_hold_work};
-pub use hurdles::Hurdle;
 pub use identity::is_same_student;
 pub use inputs::is_work;
 pub use moodle::{Maximum, MoodleSheet};
 pub use questions::{Answers, Change, Choice, Question};
+pub use replay_cache::{Replayed, Task};
 pub use report::{Cell, Column, InputFile, Report, Sheet, StudentRow};
 pub use row::Row;
 pub use sources::Edition;
 pub use spreadsheet::{Decimal, Line};
-pub use trail::{Trail, TrailLine, TrailStep};
+pub use submission_path::{has_ending, is_visible, may_hold_work};
 
-use authoring::namesake::Course;
-use count::{Job, Results, Running};
+use authoring::name_collision::Course;
 use inputs::Inputs;
 use locale::Language;
-use settled::Settled;
+use replay_cache::{Job, Results, Running};
+use resolved::Settled;
 use text::{Origin, Text};
 
 /// A class that is being graded. It keeps its replays when files or answers are added.
@@ -91,7 +91,7 @@ impl Class {
     /// Takes a translation of the teacher's lesson in the file `original`.
     pub fn add_translation(&mut self, file: &str, text: String, original: &str) {
         let mut text = Text::new(file, text, Origin::Teacher);
-        text.original = Some(handed::base(original).to_owned());
+        text.original = Some(submission_path::base(original).to_owned());
         self.change().add_text(text);
     }
 

@@ -1,10 +1,10 @@
 //! Who handed in each work. Moodle names a folder, and a student types the name in a file. Where
 //! the two disagree, the teacher is asked.
 
-use super::handed::{self, name_in};
 use super::names::{Closeness, Name};
 use super::questions::{Choice, Interview, Question, digest};
 use super::report::{MAX_NAME, cut, plain_name};
+use crate::submission_path::{self, name_in};
 use lesson::work::Work;
 use locale::say;
 use std::collections::BTreeSet;
@@ -42,7 +42,13 @@ pub(crate) struct Entry<'c> {
 
 impl<'c> Entry<'c> {
     pub(crate) fn new(file: &'c str, work: Option<&'c Work>, lesson: Option<&'c str>) -> Self {
-        Self { file, work, lesson, folder: handed::submission(file), signature: Signature::Own }
+        Self {
+            file,
+            work,
+            lesson,
+            folder: submission_path::submission(file),
+            signature: Signature::Own,
+        }
     }
 
     pub(crate) fn owner(&self) -> Option<&'c str> {
@@ -66,7 +72,7 @@ impl<'c> Entry<'c> {
     }
 
     fn download(&self) -> Option<&'c str> {
-        self.folder.map(handed::folder)
+        self.folder.map(submission_path::folder)
     }
 }
 
@@ -128,7 +134,7 @@ fn about_download(entries: &[&mut Entry<'_>]) -> Question {
 
 fn about_folder(entry: &Entry<'_>) -> Question {
     let [owner, name] = names(entry);
-    let folder = handed::base(entry.folder.unwrap_or_default());
+    let folder = submission_path::base(entry.folder.unwrap_or_default());
     Question {
         code: digest([folder, &name, entry.key().unwrap_or_default()]),
         sentence: say!("class.ask.folder", owner, name),

@@ -1,12 +1,12 @@
 //! Which works are one student's. Equal names and IDs join them, and a partial match is a question.
 //! The result does not depend on the order of the files.
 
-use super::copies::first_command_at;
-use super::handed::{self, name_in};
 use super::names::exact;
 use super::owners::{self, Entry, Signature};
 use super::questions::{Choice, GroupWording, Interview, Member, Question, digest};
 use super::report::{plain_label, plain_name};
+use crate::copied_work::first_command_at;
+use crate::submission_path::{self, name_in};
 use lesson::work::Work;
 use locale::say;
 use std::collections::{BTreeMap, BTreeSet};
@@ -154,8 +154,12 @@ impl<'e> Pile<'e> {
 
     /// In one download, Moodle gives each student one folder.
     fn shares_download(&self, other: &Self) -> bool {
-        let is_beside =
-            |own: &&str| other.folders.iter().any(|it| handed::folder(it) == handed::folder(own));
+        let is_beside = |own: &&str| {
+            other
+                .folders
+                .iter()
+                .any(|it| submission_path::folder(it) == submission_path::folder(own))
+        };
         self.folders.iter().any(is_beside)
     }
 
@@ -206,7 +210,7 @@ impl<'e> Pile<'e> {
         let is_anonymous = self.keys.is_empty() && self.folders.is_empty();
         let start = format!("{:?}", self.works().filter(|_| is_anonymous).map(start).min());
         let signs = self.names.iter().chain(&self.keys).chain([&start]).map(String::as_str);
-        digest(signs.chain(self.folders.iter().map(|folder| handed::base(folder))))
+        digest(signs.chain(self.folders.iter().map(|folder| submission_path::base(folder))))
     }
 
     fn label(&self) -> String {

@@ -1,11 +1,11 @@
 //! The sentences beside a work's grade: remarks that a teacher should look into, and notes.
 
-use super::copies::Likeness;
-use super::family::Plan;
 use super::grade::minutes_and_seconds;
-use super::recount::End;
 use super::report::{plain, plain_label};
 use super::{Edition, Row};
+use crate::copied_work::Likeness;
+use crate::replay::End;
+use crate::text_versions::Plan;
 use crate::{Graded, Remark};
 use lesson::work::Build;
 use locale::say;

@@ -1,8 +1,8 @@
 //! A graded class: its questions, its gradebook, and what became of each file.
 
-use super::family::LessonKey;
 use super::questions::Question;
 use super::row::Row;
+use crate::text_versions::LessonKey;
 use serde::{Deserialize, Serialize};
 
 /// A graded class.

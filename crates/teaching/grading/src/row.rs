@@ -1,15 +1,15 @@
 //! One attempt of one student, as it was graded.
 
-use super::copies::Likeness;
-use super::count::{Comparison, Count, Results};
-use super::family::LessonKey;
 use super::owners::Signature;
 use super::people::Sender;
-use super::recount::End;
 use super::report::{plain, plain_label, plain_name};
 use super::sources::Edition;
 use super::text::Origin;
 use crate::Graded;
+use crate::copied_work::Likeness;
+use crate::replay::End;
+use crate::replay_cache::{Comparison, Count, Results};
+use crate::text_versions::LessonKey;
 use lesson::Lesson;
 use lesson::playthrough::StepJournal;
 use lesson::work::Work;

@@ -1,9 +1,9 @@
 //! Finds the text in which a work was done.
 
-use super::handed::base;
 use super::text::{Origin, Text, comparable};
+use crate::submission_path::base;
 use authoring::draft::id::is_taken;
-use authoring::namesake::{Course, editions};
+use authoring::name_collision::{Course, editions};
 use lesson::Lesson;
 use lesson::format::attached;
 use lesson::format::language::language_of;

@@ -9,7 +9,7 @@
 //! | `dash` | the commands that Debian's `sh` refuses |
 //! | `base` | the programs that real systems have ([`Base`]) |
 //! | `tool` | the small tools: `cat`, `grep`, `curl`, `ip` … |
-//! | [`place`] | files: the one question a host answers with its own tree |
+//! | [`file_access`] | files: the one question a host answers with its own tree |
 //! | [`edit`] | a line editor with readline's keys |
 //! | [`tty`] | a terminal's line discipline and that editor, for `exec -it … sh` |
 //!
@@ -32,11 +32,11 @@ mod dash;
 pub mod edit;
 pub mod env;
 mod expand;
+pub mod file_access;
 mod frames;
 mod jobs;
 pub mod parse;
 mod pipe;
-pub mod place;
 mod run;
 pub mod shell;
 pub mod step;
@@ -50,8 +50,8 @@ pub mod tty;
 pub use base::Base;
 pub use edit::{Edited, Editor, Key, LineEdit};
 pub use env::{Env, Kind};
+pub use file_access::{Disk, note_on_reading, serve, serve_user, unknown_owner};
 pub use parse::{Call, Outline, ParseError, parse};
-pub use place::{Disk, note_on_reading, serve, serve_user, unknown_owner};
 pub use shell::{CROWDED_US, Mode, Options, Shell, invoked};
 pub use step::{
     Answer, Ask, Child, Exec, FOREVER, Facts, Input, Interface, Listener, Ran, Step, Ticket,

@@ -11,7 +11,7 @@ use crate::state::Action;
 use crate::teaching::building::Build;
 use crate::teaching::recording::Record;
 use crate::{rehearsing, teaching};
-use authoring::intake::is_zip_of_repository;
+use authoring::file_import::is_zip_of_repository;
 use grading::{has_ending, is_visible};
 use lesson::format::attached::{attach, missing_figures};
 use lesson::format::bundle::file_name;

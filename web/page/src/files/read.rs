@@ -1,7 +1,7 @@
 //! Reads the files and folders that a person handed to the page.
 
 use authoring::archive::is_system_file;
-use authoring::intake::LEFT_OUT;
+use authoring::file_import::LEFT_OUT;
 use grading::{has_ending, may_hold_work};
 use js_sys::{Array, Function, Promise, Uint8Array};
 use locale::{Text, text};

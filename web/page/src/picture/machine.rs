@@ -5,7 +5,7 @@ use super::{Address, Hues, Unit, Volume, lanes};
 use api::{
     Availability, LocalNodeState, Node, NodeId, NodeRole, NodeState, Protocol, Reachability,
 };
-use lab::tracing::Party;
+use lab::request_trace::Party;
 use lab::{Machine, MachineView, SwarmView};
 
 /// The signs of machines, which repeat after these.

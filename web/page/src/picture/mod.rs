@@ -25,7 +25,7 @@ pub(crate) use volume::Volume;
 
 use api::{NodeState, Protocol, PublishMode, ServiceId, TaskId, TaskState, Timestamp};
 use diagnosis::is_troubled;
-use lab::tracing::Party;
+use lab::request_trace::Party;
 use lab::{Machine, SwarmView, View};
 use lesson::Show;
 use litemap::LiteMap;

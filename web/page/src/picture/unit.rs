@@ -3,7 +3,7 @@
 use super::Address;
 use super::versions::{Version, name_and_tag};
 use api::{ContainerId, ContainerStatusWord, TaskId, TaskState};
-use lab::tracing::Party;
+use lab::request_trace::Party;
 use lab::{ContainerView, MachineView};
 use wire::Survey;
 

@@ -4,7 +4,7 @@ use super::{Destination, DropTarget, Intent, Model, WorkCommand};
 use crate::platform::dom::Part;
 use crate::storage::{Help, Pieces, Slot, Unsaved};
 use api::Release;
-use authoring::namesake;
+use authoring::name_collision;
 use lesson::Work;
 use lesson::work::Student;
 use locale::Language;
@@ -196,7 +196,8 @@ impl LabCommand {
 
 /// A file from outside never opens among the attempts at one of our lessons.
 pub(crate) fn slot_of_file(name: &str) -> Slot {
-    let name = if web_common::lessons::known(name) { namesake::kept_as(name) } else { name.into() };
+    let name =
+        if web_common::lessons::known(name) { name_collision::kept_as(name) } else { name.into() };
     Slot::from_key(&name)
 }
 

@@ -1,21 +1,21 @@
 //! What all features share: the lab as it is shown, what fills the screen, and the words in which
 //! a feature asks something of the other features ([`Intent`]) or of the world ([`Effect`]).
 
-mod custody;
+mod destination;
 mod effect;
 mod intent;
 mod model;
 mod notice;
-mod place;
 mod tools;
+mod work_command;
 
-pub(crate) use custody::{Arrival, Newcomer, ONLY_LOOK, Whose, WorkCommand};
+pub(crate) use destination::Destination;
 pub(crate) use effect::{Effect, Gate, LabCommand, Reopen, and, input, set, slot_of_file};
 pub(crate) use intent::{DropTarget, Intent};
 pub(crate) use model::Model;
 pub(crate) use notice::{HandIn, Handover, Notice};
-pub(crate) use place::Destination;
 pub(crate) use tools::{Tool, Tools};
+pub(crate) use work_command::{Arrival, Newcomer, ONLY_LOOK, Whose, WorkCommand};
 
 use crate::picture::Picture;
 use lesson::work::Student;

@@ -80,7 +80,7 @@ pub(crate) enum Action {
     /// An offer under a block of the open terminal is accepted.
     Accept(u64, wire::Offered),
     /// GitHub has answered these addresses.
-    Fetched(Vec<String>, Vec<authoring::intake::github::Reply>),
+    Fetched(Vec<String>, Vec<authoring::file_import::github::Reply>),
     Page(Intent),
 }
 

@@ -7,7 +7,7 @@ use crate::picture::Picture;
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Tool, Tools};
 use crate::widgets::{icon, machine_icon, send, use_size, yes};
-use lab::tracing::Occasion;
+use lab::request_trace::Occasion;
 use lesson::coaching::file_error::FileError;
 use locale::{Language, say, text};
 use support::Rc;

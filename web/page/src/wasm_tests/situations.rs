@@ -6,7 +6,7 @@ use super::mounted::{count, mount_map, see};
 use super::texts_of;
 use api::SECOND_US;
 use gloo::utils::document;
-use lab::tracing::{Cause, FailureSite, Firewall, Leg, Network, RequestTrace, Seen, Station};
+use lab::request_trace::{Cause, FailureSite, Firewall, Leg, Network, RequestTrace, Seen, Station};
 use lab::{Lab, Machine};
 use lesson::story::Story;
 use lesson::work::Head;

@@ -1,11 +1,9 @@
 //! The lab that is open: its history, and all that the page shows and keeps of it.
 
-mod bench;
 mod course;
 mod demo;
 mod diagnoses;
 mod election;
-mod handed;
 mod leads;
 mod meanings;
 pub(crate) mod narrator;
@@ -26,8 +24,10 @@ mod teaching;
 mod time;
 mod traffic;
 mod tutorial;
+mod uploads;
 mod volumes;
 mod watcher;
+mod workbench_view;
 
 pub(crate) use secrets::labels;
 pub(crate) use source::{Source, playable};

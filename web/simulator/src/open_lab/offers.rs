@@ -1,8 +1,8 @@
 //! The offers under a line, once the learner accepts one: stand-ins, or files from GitHub.
 
 use super::OpenLab;
-use authoring::intake::Handed;
-use authoring::intake::github::{Fetching, Reply, completed_by_zip, of_zip_with_reasons};
+use authoring::file_import::Handed;
+use authoring::file_import::github::{Fetching, Reply, completed_by_zip, of_zip_with_reasons};
 use lab::os::github::Download;
 use lesson::work::UserInput;
 use locale::say;

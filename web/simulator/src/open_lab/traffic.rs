@@ -5,7 +5,7 @@
 use super::OpenLab;
 use super::watcher::{BranchLog, Watcher};
 use api::{ServiceId, Timestamp, UpdateState};
-use lab::tracing::RequestTrace;
+use lab::request_trace::RequestTrace;
 use lab::{Lab, RequestId};
 use lesson::playthrough::Branch;
 use lesson::story::Story;

@@ -3,7 +3,7 @@
 use super::narration::{check_present, cluster};
 use super::{Page, begun};
 use api::SECOND_US;
-use lab::tracing::{Scheme, Seen};
+use lab::request_trace::{Scheme, Seen};
 use lesson::story::Story;
 use terminal::{Browse, WorkbenchInput};
 use wire::{ToWorker, Todo};

@@ -2,8 +2,8 @@
 
 use crate::host;
 use crate::open_lab::playable;
-use authoring::advice::edition_errors;
 use authoring::identity::with_id_of_title;
+use authoring::lint::edition_errors;
 use authoring::readiness::Readiness;
 use gloo_timers::future::TimeoutFuture;
 use lesson::format::edition::{for_students, in_mode};

@@ -3,11 +3,11 @@
 
 use crate::host;
 use crate::open_lab::Source;
+use authoring::file_import::Handed;
 use authoring::identity::ID_OF_TITLE;
-use authoring::intake::Handed;
-use authoring::omission::Reason;
+use authoring::skipped_file::Reason;
 use authoring::validation::Validator;
-use authoring::{advice, namesake};
+use authoring::{lint, name_collision};
 use gloo_timers::future::TimeoutFuture;
 use lesson::Diagnostic;
 use locale::text;
@@ -71,13 +71,13 @@ impl Validations {
     /// Says what reading a text finds.
     pub(crate) fn look(&self, file: &str, text: String) -> FromWorker {
         self.stop_proving();
-        let (_, mut findings) = advice::review(file, &text, &|_| true);
-        findings.extend(namesake::warning(file, &text));
+        let (_, mut findings) = lint::review(file, &text, &|_| true);
+        findings.extend(name_collision::warning(file, &text));
         FromWorker::Found(text, findings)
     }
 
     pub(crate) fn validate(&self, file: &str, text: String) {
-        let taken_id = namesake::warning(file, &text);
+        let taken_id = name_collision::warning(file, &text);
         self.validate_and_tell(file, &text.clone(), move |validation, mut findings| {
             findings.extend(taken_id.clone());
             host::tell(match validation {
@@ -97,8 +97,8 @@ impl Validations {
         text: &str,
         tell: impl Fn(ValidationState, Vec<Diagnostic>) + 'static,
     ) {
-        let (lesson, findings) = advice::review(file, text, &|_| true);
-        if !advice::is_playable(&findings) {
+        let (lesson, findings) = lint::review(file, text, &|_| true);
+        if !lint::is_playable(&findings) {
             return tell(ValidationState::None, findings);
         }
         let steps = lesson.steps.len();
@@ -106,7 +106,7 @@ impl Validations {
         let turns = self.stop_proving();
         let turn = turns.get();
         wasm_bindgen_futures::spawn_local(async move {
-            let all = |validator: &Validator| advice::with_validation(&findings, validator.found());
+            let all = |validator: &Validator| lint::with_validation(&findings, validator.found());
             for step in 1.. {
                 let validation = ValidationState::Running(steps.min(step), steps);
                 tell(validation, all(&validator));

@@ -1,8 +1,8 @@
 //! The lab's words for what lies around the machines: `dominio` and `substituir`.
 
+use crate::lab_commands::{already_so, unknown_machine};
 use crate::launch::Start;
 use crate::session::At;
-use crate::words::{already_so, unknown_machine};
 use crate::workbench::Workbench;
 use api::{Complaint, Note, note};
 use host::{done, machine, refused};

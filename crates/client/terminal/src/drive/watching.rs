@@ -4,7 +4,7 @@ use super::Asker;
 use crate::session::At;
 use crate::workbench::{Workbench, is_unattended};
 use api::Request;
-use lab::tracing::{Occasion, RequestTrace, Seen};
+use lab::request_trace::{Occasion, RequestTrace, Seen};
 use lab::{CallId, Machine, RequestId};
 
 impl Workbench {

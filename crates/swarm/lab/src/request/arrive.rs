@@ -3,7 +3,7 @@
 use super::causes::{party_of, party_of_record};
 use super::{REFUSAL_US, SecondTry, Target, docker_api};
 use crate::lab::Lab;
-use crate::tracing::{Balancer, Cause, Detail, FailureSite, Network, Station};
+use crate::request_trace::{Balancer, Cause, Detail, FailureSite, Network, Station};
 use crate::{Hop, HostServer, HttpOutcome, Machine, Origin, RequestId, View};
 use api::{ContainerId, ContainerStatusWord, NetworkId, Protocol, ServiceId, TaskId};
 use engine::EndpointRecord;

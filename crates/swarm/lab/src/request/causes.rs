@@ -1,7 +1,7 @@
 //! What stood in a request's way. The lab looks at all machines for that, as no node could.
 
 use crate::lab::Lab;
-use crate::tracing::{Cause, Party};
+use crate::request_trace::{Cause, Party};
 use crate::{Machine, Origin, ServiceView};
 use api::{
     ContainerId, ContainerStatusWord, ContainerSummary, Protocol, PublishMode, TaskId, TaskState,

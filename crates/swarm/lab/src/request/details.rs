@@ -1,8 +1,8 @@
 //! Finds the [`Detail`] of a failure: whom the request was meant for, and what lay between.
 
 use super::{WebRequest, party_of_record};
-use crate::holder::{Holder, address_on};
-use crate::tracing::{Cause, Detail, Leg, Network, Station};
+use crate::address_owner::{Holder, address_on};
+use crate::request_trace::{Cause, Detail, Leg, Network, Station};
 use crate::{Lab, Origin};
 use api::{ContainerId, Protocol, PublishMode};
 use node::Node;

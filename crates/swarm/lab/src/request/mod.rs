@@ -6,7 +6,7 @@
 //! | `arrive` | a machine's port, its balancer, and the container |
 //! | `docker_api` | the daemon's own answer on its TCP port |
 //! | `reply` | the answer, and the connection that may stay open |
-//! | `causes` | what stood in the way, for the request's [trace](crate::tracing) |
+//! | `causes` | what stood in the way, for the request's [trace](crate::request_trace) |
 //! | `details` | whom a failed request was meant for |
 
 mod arrive;
@@ -19,7 +19,9 @@ pub(crate) use causes::{answers_to, is_called, party_of, party_of_record};
 
 use crate::event::Event;
 use crate::lab::Lab;
-use crate::tracing::{Asked, Cause, FailureSite, Leg, Network, RequestTrace, Scheme, Station};
+use crate::request_trace::{
+    Asked, Cause, FailureSite, Leg, Network, RequestTrace, Scheme, Station,
+};
 use crate::{Hop, HttpOutcome, Machine, Origin, RequestId, Verdict};
 use api::{ContainerId, NetworkId, ServiceId, TaskId, Timestamp};
 use os::{HttpRequest, HttpResponse};

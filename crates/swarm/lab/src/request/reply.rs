@@ -4,7 +4,7 @@ use super::arrive::{status_of, why_refused};
 use super::{ReplyTo, Target, WebRequest, party_of};
 use crate::event::Event;
 use crate::lab::Lab;
-use crate::tracing::{Cause, Failure, FailureSite, RequestTrace, Scheme, Seen};
+use crate::request_trace::{Cause, Failure, FailureSite, RequestTrace, Scheme, Seen};
 use crate::{HttpOutcome, HttpReply, Machine, RequestId};
 use api::{ContainerId, ContainerStatusWord, Timestamp};
 use node::Node;

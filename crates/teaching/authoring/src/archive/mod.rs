@@ -7,7 +7,7 @@ mod read;
 pub use names::is_system_file;
 pub use read::{Entry, Room, entries};
 
-use crate::omission::Reason;
+use crate::skipped_file::Reason;
 use miniz_oxide::deflate::compress_to_vec;
 use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 use std::io::Write;

@@ -1,7 +1,7 @@
 //! The one reader of ZIPs. It lists the entries, and inflates only what its caller asks for.
 
 use super::names::path_of;
-use crate::omission::Reason;
+use crate::skipped_file::Reason;
 use lesson::format::encoding::FIRST_BYTES;
 use locale::say;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};

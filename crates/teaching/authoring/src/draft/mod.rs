@@ -4,10 +4,10 @@
 pub(crate) mod changes;
 pub mod id;
 pub(crate) mod names;
+pub(crate) mod output_shape;
 pub(crate) mod ran;
 pub(crate) mod recipes;
-pub(crate) mod shape;
-pub(crate) mod stage;
+pub(crate) mod sandbox;
 pub mod write;
 
 use crate::validation;
@@ -17,7 +17,7 @@ use lesson::format::diagnostic::{Diagnostic, Severity};
 use lesson::player::{Player, State};
 use lesson::script::transcript::{Entry, Transcript};
 use locale::{Language, text};
-use stage::Stage;
+use sandbox::Stage;
 use std::collections::BTreeSet;
 use support::Rc;
 use terminal::Workbench;

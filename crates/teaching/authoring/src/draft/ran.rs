@@ -1,8 +1,8 @@
 //! The check line that holds once a command was typed: its noun and verb, where, and how it ended.
 
 use super::changes::{Statement, Weight};
-use super::stage::Shown;
 use super::write::quoted;
+use crate::draft::sandbox::Shown;
 use api::NodeRole;
 use lesson::script::transcript::{Action, Entry};
 use locale::say;

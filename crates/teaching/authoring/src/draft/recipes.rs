@@ -2,9 +2,9 @@
 //! added in any order.
 
 use super::changes::{SOON, founding_leader, other_leader, runs_image};
-use super::stage::{command, entry, settle};
 use super::write::{self, fence, labelled};
 use super::{Step, paragraphs};
+use crate::draft::sandbox::{command, entry, settle};
 use lesson::checks::condition::{Condition, Kind};
 use lesson::format::attached;
 use lesson::script::transcript::{Action, Verb};

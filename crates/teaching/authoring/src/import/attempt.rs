@@ -1,13 +1,13 @@
 //! Tries a command of the page in the lab: on which machine, and after which wait, it does what the
 //! page shows.
 
-use super::beside::Copied;
 use super::checks::longest_word;
 use super::{Maker, effects};
-use crate::draft::shape;
-use crate::draft::stage::{INTERRUPTED, Shown, Stage, command, wait};
-use crate::foreign::words::{self, docker};
-use crate::foreign::{Quoted, Translator, Typed, programs};
+use crate::draft::output_shape;
+use crate::draft::sandbox::{INTERRUPTED, Shown, Stage, command, wait};
+use crate::import::page_files::Copied;
+use crate::page_commands::words::{self, docker};
+use crate::page_commands::{Quoted, Translator, Typed, programs};
 use lesson::script::transcript::Entry;
 use locale::say;
 use terminal::{Finished, Workbench};
@@ -149,7 +149,7 @@ impl Maker {
         }
         translator.ended(quoted, &shown.screen);
         let told = !quoted.shows.trim().is_empty();
-        let like = if told { shape::likeness(&quoted.shows, &shown.screen) } else { 100 };
+        let like = if told { output_shape::likeness(&quoted.shows, &shown.screen) } else { 100 };
         let (mut switched_off, still_powered) = (powered, powered_machines(stage.workbench()));
         switched_off.retain(|machine| !still_powered.contains(machine));
         changes |= !switched_off.is_empty() || effects::controls_machine(&quoted.run);

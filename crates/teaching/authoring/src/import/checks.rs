@@ -5,7 +5,7 @@ use super::attempt::Attempt;
 use super::prose::{Group, Target};
 use crate::draft::changes::{self, SOON, Weight};
 use crate::draft::ran;
-use crate::draft::stage::{INTERRUPTED, Stage};
+use crate::draft::sandbox::{INTERRUPTED, Stage};
 use crate::draft::write::{around, labelled, quoted};
 use crate::recorder::offers::of_error;
 use lesson::checks::condition::Kind;
@@ -115,7 +115,7 @@ fn rejections(workbench: &Workbench) -> Vec<String> {
 }
 
 fn is_for_managers(finished: &Finished) -> bool {
-    crate::foreign::words::needs_manager(&finished.text())
+    crate::page_commands::words::needs_manager(&finished.text())
 }
 
 /// A pattern with the operand, where the program's name says too little: `cat`, `docker exec`.

@@ -1,15 +1,15 @@
 //! Makes steps of a block's commands, and tells the author where they differ from the page.
 
 use super::attempt::Attempt;
-use super::beside::Copied;
 use super::checks::{power_lines, restarted_machines};
 use super::prose::{Cues, Target};
 use super::{Maker, Open, effects, script};
-use crate::draft::shape;
-use crate::draft::stage::put;
+use crate::draft::output_shape;
+use crate::draft::sandbox::put;
 use crate::draft::write::fence;
-use crate::foreign::Quoted;
-use crate::foreign::words::{self, docker};
+use crate::import::page_files::Copied;
+use crate::page_commands::Quoted;
+use crate::page_commands::words::{self, docker};
 use lesson::format::transcript::matches;
 use locale::say;
 
@@ -233,14 +233,14 @@ impl Maker {
         self.last_machine = best.machine;
         self.names.learn(self.stage.workbench());
         let screen = &best.shown.screen;
-        for (theirs, ours) in shape::counterparts(&quoted.shows, screen) {
+        for (theirs, ours) in output_shape::counterparts(&quoted.shows, screen) {
             if words::is_id(&theirs) || words::is_drawn(&theirs) && words::is_drawn(&ours) {
                 self.names.alias(&theirs, &ours);
             }
         }
         open.solution.extend(best.entries);
         let Some(entry) = open.solution.last_mut() else { return };
-        let shared = shape::common(&quoted.shows, screen);
+        let shared = output_shape::common(&quoted.shows, screen);
         let says = shared.iter().any(|line| !matches!(line.as_str(), "..." | "[..]"));
         if best.like >= 50 && says && matches(&shared, screen) {
             entry.expected = shared;

@@ -1,6 +1,6 @@
 //! What a line of a page may do to the cluster, judged by its programs without running it.
 
-use crate::foreign::programs::{operands, programs};
+use crate::page_commands::programs::{operands, programs};
 use terminal::command_line::Call;
 use terminal::sh;
 

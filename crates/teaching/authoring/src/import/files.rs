@@ -4,9 +4,9 @@ use super::Maker;
 use super::prose::Cues;
 use super::script::{self, Item};
 use super::terminal;
-use crate::foreign::Quoted;
-use crate::foreign::programs;
-use crate::foreign::words::{self, writing};
+use crate::page_commands::Quoted;
+use crate::page_commands::programs;
+use crate::page_commands::words::{self, writing};
 use ::terminal::command_line;
 use locale::say;
 

@@ -4,36 +4,36 @@
 //! **Invariant:** a dropped command that may change the cluster leaves an error in the lesson.
 
 mod attempt;
-mod beside;
 mod checks;
 mod commands;
 mod effects;
 mod files;
 mod page;
+mod page_files;
 mod places;
 mod prose;
 mod release;
 mod script;
 mod terminal;
 
-pub use beside::Folder;
+pub use page_files::Folder;
 
 use crate::draft::id::own_id;
 use crate::draft::names::Names;
-use crate::draft::stage::Stage;
+use crate::draft::sandbox::Stage;
 use crate::draft::write::{self, fence};
 use crate::draft::{Draft, Step, proven};
-use crate::foreign::programs::docker_commands;
-use crate::foreign::{Quoted, Translator};
+use crate::page_commands::programs::docker_commands;
+use crate::page_commands::{Quoted, Translator};
 use ::terminal::{Workbench, command_line};
 use api::Release;
-use beside::Beside;
 use lesson::format::diagnostic::{Diagnostic, Findings};
 use lesson::format::lesson::UNRESOLVED;
 use lesson::format::{FENCES, outline};
 use lesson::script::transcript::{Action, Entry};
 use lesson::{Cluster, Lesson, Position};
 use locale::{Language, say};
+use page_files::Beside;
 use script::Item;
 use std::collections::BTreeMap;
 

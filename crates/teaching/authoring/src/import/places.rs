@@ -3,8 +3,8 @@
 use super::Maker;
 use super::prose::{Cues, Group, Surroundings, Target};
 use super::script::{self, Item};
-use crate::foreign::Quoted;
-use crate::foreign::words::{self, docker};
+use crate::page_commands::Quoted;
+use crate::page_commands::words::{self, docker};
 use api::{LocalNodeState, NodeRole};
 
 impl Maker {

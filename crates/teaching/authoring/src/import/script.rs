@@ -3,9 +3,9 @@
 
 use super::page::{Piece, What};
 use super::terminal;
-use crate::foreign::Quoted;
-use crate::foreign::programs;
-use crate::foreign::words::split;
+use crate::page_commands::Quoted;
+use crate::page_commands::programs;
+use crate::page_commands::words::split;
 use lesson::checks::eval::bare;
 use lesson::format::diagnostic::nearest;
 use lesson_text::lines::TRANSCRIPTS;

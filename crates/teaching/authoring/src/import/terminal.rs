@@ -1,7 +1,7 @@
 //! A block that shows a terminal, taken apart into prompts, commands and outputs.
 
-use crate::foreign::Quoted;
-use crate::foreign::words::{self, docker};
+use crate::page_commands::Quoted;
+use crate::page_commands::words::{self, docker};
 use terminal::sh;
 
 /// Programs that begin a command where no prompt does, whether the lab has them or not.

@@ -3,7 +3,7 @@
 use super::tape::Mark;
 use super::{Recording, entries_of};
 use crate::draft::names::Names;
-use crate::draft::stage::{Stage, command, wait_for_step};
+use crate::draft::sandbox::{Stage, command, wait_for_step};
 use crate::draft::{Draft, NEVER, Step};
 use lesson::work::{Build, Head, UserInput};
 use lesson::{Lesson, Playthrough, Script, Work};

@@ -1,6 +1,6 @@
 //! Writes what a person did in a terminal, on the map or in an editor as an entry of a transcript.
 
-use crate::draft::stage::{INTERRUPTED, command, entry};
+use crate::draft::sandbox::{INTERRUPTED, command, entry};
 use lab::Fault;
 use lesson::script::transcript::{Action, Entry, Verb};
 use terminal::command_line::{self, Call};

@@ -4,7 +4,7 @@ use super::offers::{free_line, free_words, parsed};
 use super::source::Source;
 use super::trim::trim;
 use super::{OutlineStep, Recorded, Recording, Take, entries_of};
-use crate::draft::stage::Stage;
+use crate::draft::sandbox::Stage;
 use crate::draft::write::{fence, labelled};
 use crate::draft::{self, Draft, Step, paragraphs};
 use lesson::format::diagnostic::Findings;

@@ -1,12 +1,12 @@
 //! Lets a teacher ask for the goal of a step, and not for her own way to it.
 
-use super::demands::{self, Known, Texts};
-use super::rest::Rest;
 use super::source::Source;
 use super::steps::{bindings, is_beyond_recording, name_draws};
 use super::{Offer, Recording, Take, drawn, recovery};
-use crate::draft::stage::Stage;
+use crate::draft::sandbox::Stage;
 use crate::draft::write;
+use crate::recorder::settling::Rest;
+use crate::recorder::unnamed_values::{self, Known, Texts};
 use lesson::script::transcript::Action;
 use lesson::{Cluster, Playthrough};
 use serde::{Deserialize, Serialize};
@@ -40,9 +40,9 @@ impl Recording {
         let mut all = Vec::new();
         for (offer, line) in self.outline.steps[step].offers.iter().enumerate() {
             if line.is_ticked {
-                let values = demands::unnamed(line, &known);
+                let values = unnamed_values::unnamed(line, &known);
                 let is_whole_line =
-                    !values.is_empty() && demands::freed(line, &values, &known).is_empty();
+                    !values.is_empty() && unnamed_values::freed(line, &values, &known).is_empty();
                 all.extend(values.into_iter().map(|value| Unnamed { offer, value, is_whole_line }));
             }
         }
@@ -64,10 +64,10 @@ impl Recording {
         let mut offers = self.outline.steps[step].offers.clone();
         let mut freed = Vec::new();
         for offer in offers.iter_mut().filter(|offer| offer.is_ticked) {
-            let mut own = demands::unnamed(offer, &known);
+            let mut own = unnamed_values::unnamed(offer, &known);
             own.retain(|value| values.contains(value));
             if !own.is_empty() {
-                freed.extend(demands::freed(offer, &own, &known));
+                freed.extend(unnamed_values::freed(offer, &own, &known));
                 offer.is_ticked = false;
             }
         }

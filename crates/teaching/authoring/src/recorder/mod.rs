@@ -16,7 +16,6 @@
 //! No edit loses what she has typed.
 
 mod cursor;
-mod demands;
 mod drawn;
 mod edits;
 mod entries;
@@ -26,12 +25,13 @@ pub(crate) mod offers;
 mod outline;
 mod overview;
 mod recovery;
-mod rest;
 mod retake;
+mod settling;
 mod source;
 mod steps;
 mod tape;
 mod trim;
+mod unnamed_values;
 
 pub use cursor::{LAB_FILE, Unsolved};
 pub use edits::Unopened;
@@ -53,8 +53,8 @@ use lesson::playthrough::replay::ReplayError;
 use lesson::script::transcript::Entry;
 use lesson::{Diagnostic, Lesson, Work};
 use locale::{say, text};
-use rest::Rest;
 use serde::{Deserialize, Serialize};
+use settling::Rest;
 use source::Source;
 use std::collections::BTreeSet;
 use tape::{Mark, Tape};

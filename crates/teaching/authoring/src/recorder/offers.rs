@@ -3,15 +3,15 @@
 
 use super::Offer;
 use super::entries::{is_failure, is_pause};
-use super::rest::Rest;
 use super::retake::{Attempt, Retake};
 use crate::draft::changes::Statement;
 use crate::draft::changes::Weight::{Detail, Look, Optional, Outcome};
-use crate::draft::stage::Stage;
+use crate::draft::sandbox::Stage;
 use crate::draft::write::{around, short_line, value};
-use crate::draft::{one_step, ran, shape};
+use crate::draft::{one_step, output_shape, ran};
+use crate::recorder::settling::Rest;
 use crate::validation::ANY_REPAIR;
-use lab::tracing::{Asked, RequestTrace, Scheme, Seen};
+use lab::request_trace::{Asked, RequestTrace, Scheme, Seen};
 use lesson::State;
 use lesson::checks::condition::{Cmp, Condition, Line, Object, Select, Value};
 use lesson::script::transcript::{Action, Entry};
@@ -142,8 +142,8 @@ fn of_output(screen: &str) -> Option<Statement> {
 /// The longest part of a short output that holds no id and no time.
 fn lasting_words(output: &str) -> Option<String> {
     let line = short_line(output)?;
-    let masked = shape::common(line, line).pop()?;
-    let longest = masked.split(shape::ANY).max_by_key(|part| part.len())?;
+    let masked = output_shape::common(line, line).pop()?;
+    let longest = masked.split(output_shape::ANY).max_by_key(|part| part.len())?;
     short_line(longest).map(str::to_owned)
 }
 

@@ -3,11 +3,11 @@
 use super::Offer;
 use super::entries::is_pause;
 use super::offers::parsed;
-use super::rest::Rest;
 use crate::draft::changes::{SOON, running_tasks};
-use crate::draft::stage::Stage;
+use crate::draft::sandbox::Stage;
 use crate::draft::write::{self, value};
-use lab::tracing::{Asked, Scheme};
+use crate::recorder::settling::Rest;
+use lab::request_trace::{Asked, Scheme};
 use lesson::checks::condition::Kind;
 use lesson::checks::facts::{Fact, facts};
 use lesson::script::transcript::Entry;

@@ -2,11 +2,11 @@
 
 use super::entries::is_failure;
 use super::offers;
-use super::rest::{LONG_WAIT_US, Rest};
 use super::tape::{RecordedInput, Tape};
 use crate::draft::changes::{self, Statement, Weight};
-use crate::draft::stage::{Shown, Stage, command, settle, wait};
+use crate::draft::sandbox::{Shown, Stage, command, settle, wait};
 use crate::draft::write;
+use crate::recorder::settling::{LONG_WAIT_US, Rest};
 use api::SECOND_US;
 use lesson::format::diagnostic::distance;
 use lesson::script::transcript::{Action, Entry};

@@ -6,7 +6,7 @@ use super::source::Source;
 use super::tape::{Mark, Tape};
 use super::{Offer, OutlineStep, Recording, Take, drawn, goals, offers, recovery};
 use crate::draft::changes::{Statement, Weight};
-use crate::draft::stage::Stage;
+use crate::draft::sandbox::Stage;
 use crate::draft::write;
 use lesson::checks::condition::Line;
 use lesson::format::draw::{self, Drawn};

@@ -1,10 +1,10 @@
 //! Replays a teacher's work, and lists what she did behind a mark.
 
 use super::entries;
-use super::rest::Rest;
 use crate::draft::names::Names;
-use crate::draft::stage::{command, entry};
+use crate::draft::sandbox::{command, entry};
 use crate::draft::write;
+use crate::recorder::settling::Rest;
 use lesson::playthrough::replay::{Replay, ReplayError};
 use lesson::script::transcript::{Action, Entry, Verb};
 use lesson::work::{self, TimedInput};

@@ -2,8 +2,8 @@
 
 use super::entries::{is_failure, is_pause};
 use super::finish::Planned;
-use crate::draft::shape;
-use crate::draft::stage::{Shown, Stage, wait_for_step};
+use crate::draft::output_shape;
+use crate::draft::sandbox::{Shown, Stage, wait_for_step};
 use crate::validation;
 use lesson::Script;
 use lesson::script::transcript::{Action, Entry, Transcript, Verb};
@@ -89,7 +89,7 @@ fn passes(stage: &mut Stage, place: usize, planned: &Planned, entries: &[Entry])
 fn with_error(entry: &Entry, shown: &Shown) -> Entry {
     let mut entry = entry.clone();
     if is_failure(shown.exit) {
-        entry.expected = shape::common(&shown.screen, &shown.screen);
+        entry.expected = output_shape::common(&shown.screen, &shown.screen);
     }
     entry
 }

@@ -3,7 +3,7 @@
 
 mod words;
 
-use crate::advice::steps::VALUES;
+use crate::lint::steps::VALUES;
 use lesson::checks::columns;
 use lesson::checks::condition::Kind;
 use lesson::checks::facts::facts;
@@ -73,7 +73,7 @@ pub fn markdown(language: Language) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::advice::steps::PLACES;
+    use crate::lint::steps::PLACES;
     use lesson::checks::condition::Condition;
     use lesson::format::{grammar, header, transcript};
 

@@ -1,6 +1,6 @@
 //! Which of the page's lessons and languages a package carries. Platforms limit an upload.
 
-use crate::paper::html::escaped;
+use crate::printout::html::escaped;
 use crate::site::Files;
 use course::editions::EDITIONS;
 use lesson::Course;

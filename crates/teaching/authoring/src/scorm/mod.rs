@@ -9,7 +9,7 @@ mod contents;
 
 pub(crate) use contents::Contents;
 
-use crate::paper::html::escaped;
+use crate::printout::html::escaped;
 use crate::site::{Files, INDEX, text};
 use lesson::format::bundle::{Bundle, kept_as};
 use lesson::format::course::FILE;

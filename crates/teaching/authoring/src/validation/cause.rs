@@ -2,7 +2,7 @@
 
 use super::origin::Origins;
 use super::{Run, play};
-use crate::advice::guesses::{faults, replace_by};
+use crate::lint::guesses::{faults, replace_by};
 use lesson::checks::condition::{
     Cmp, Condition, End, Kind, Line, Object, Response, Rule, Select, Sight, Value, Where,
 };
@@ -161,7 +161,7 @@ impl Ended {
         } else if self.entry.expected.first().is_some_and(|next| next.starts_with("  ")) {
             say!("proof.command.continue")
         } else if is_worker
-            && matches!(crate::foreign::words::docker(line), Some(("service" | "stack", _)))
+            && matches!(crate::page_commands::words::docker(line), Some(("service" | "stack", _)))
         {
             say!("proof.command.on-worker", machine)
         } else if let Some(image) = image.and_then(|start| start.rsplit(' ').next()) {

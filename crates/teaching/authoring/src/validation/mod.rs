@@ -5,19 +5,19 @@
 //! learner, who may also be hasty.
 
 mod cause;
+mod disturbances;
 mod early;
-mod haste;
-mod luck;
-mod mishaps;
+mod early_start;
+mod mutations;
 mod needed;
 mod origin;
 mod run;
+mod seeds;
 mod shown;
-mod tricks;
 
 pub use run::{Run, play};
 
-use haste::Unsettled;
+use early_start::Unsettled;
 use lesson::checks::condition::{Condition, Rule};
 use lesson::format::ask::Ask;
 use lesson::format::diagnostic::{Diagnostic, Findings, Severity};
@@ -26,9 +26,9 @@ use lesson::script::transcript::{Action, Entry, Transcript};
 use lesson::work::UserInput;
 use lesson::{Lesson, MessageFrom, Playthrough, Position, Step};
 use locale::{Text, say, text};
-use luck::Luck;
 use needed::Needed;
 use run::Solved;
+use seeds::Luck;
 use support::Rc;
 use terminal::Workbench;
 
@@ -217,7 +217,7 @@ pub fn right_ways(workbench: &Workbench, player: &Player) -> Vec<Transcript> {
     let Some(step) = player.step() else { return Vec::new() };
     let Some(first) = step.solutions.first() else { return Vec::new() };
     let solved = Solved::new(workbench, player, first, step.patience_ms());
-    let ground = tricks::Ground { step, workbench, player, solved: &solved, others: &[] };
+    let ground = mutations::Ground { step, workbench, player, solved: &solved, others: &[] };
     let mut ways = step.solutions.clone();
     ways.push(with_noise(first, workbench));
     ways.extend(ground.spellings().into_iter().map(|(_, entries)| Transcript { entries }));
@@ -267,7 +267,7 @@ fn validate_step(
     }
     let has_tricks = matches!(extent, Extent::Whole | Extent::OnlyTricks);
     if has_tricks && !found.has_errors() {
-        tricks::Ground {
+        mutations::Ground {
             step,
             workbench: &workbench,
             player: &player,

@@ -6,9 +6,9 @@
 //! Only where others wait for a line, by `then` or as `http` does, is a way played again without
 //! it.
 
-use super::mishaps::mishaps;
-use super::tricks::variants;
 use super::{Run, Solved, play, unseen};
+use crate::validation::disturbances::mishaps;
+use crate::validation::mutations::variants;
 use api::Timestamp;
 use lesson::Playthrough;
 use lesson::checks::condition::Line;

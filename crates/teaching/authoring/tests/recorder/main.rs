@@ -7,7 +7,7 @@ mod goals;
 use api::Release;
 use authoring::recorder::{Edit, Recording, Refusal};
 use authoring::validation::{self, Extent, Validator};
-use authoring::{Recipe, advice};
+use authoring::{Recipe, lint};
 use lesson::format::diagnostic::Findings;
 use lesson::format::grammar::Lines;
 use lesson::format::transcript::transcript;
@@ -82,7 +82,7 @@ fn ticked(recording: &Recording, step: usize) -> Vec<&str> {
 
 /// The lesson of a text that gets no finding at all.
 fn proven(text: &str, extent: Extent) -> Lesson {
-    let (lesson, mut found) = advice::review("x.md", text, &|_| true);
+    let (lesson, mut found) = lint::review("x.md", text, &|_| true);
     found.extend(Validator::new("x.md", &lesson, extent).finish());
     assert!(found.is_empty(), "{text}\n{found:#?}");
     lesson

@@ -7,7 +7,7 @@
 //! is public and exhaustive, so a new kind of check takes one of the ways in `CONTRIBUTING.md`.
 
 use crate::checks::subject::Subject;
-use crate::place::Position;
+use crate::position::Position;
 use locale::{Text, text};
 use rehearsal::Code;
 use serde::{Deserialize, Serialize};

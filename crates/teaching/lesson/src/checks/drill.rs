@@ -5,9 +5,9 @@
 
 use crate::checks::condition::{Condition, Drill, Line, Where};
 use crate::checks::during::Request;
+use crate::checks::environment::Page;
 use crate::checks::eval::Scene;
 use crate::checks::trial::Tried;
-use crate::checks::world::Page;
 use locale::say;
 use rehearsal::traffic::{PATIENCE_US, Traffic};
 use terminal::{FinishedLine, Workbench, WorkbenchInput};

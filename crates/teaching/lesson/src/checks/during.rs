@@ -1,9 +1,9 @@
 //! Judges a `during` line: a copy of the lab goes through a fault or an update under requests.
 
 use crate::checks::condition::{Cmp, Condition, During, Line, Response, Strike, Where};
+use crate::checks::environment::Page;
 use crate::checks::eval::Scene;
 use crate::checks::trial::Tried;
-use crate::checks::world::Page;
 use lab::{Fault, HttpReply, RequestId};
 use rehearsal::traffic::{Address, End, SLOW_US, TICK_US, Traffic, Watch};
 use terminal::{Workbench, WorkbenchInput};
@@ -26,7 +26,7 @@ impl Address for Request<'_> {
     }
 
     fn is_good(&self, reply: &HttpReply) -> bool {
-        self.scene.fits(&super::world::Reply::of(reply), self.cmp, self.wanted)
+        self.scene.fits(&super::environment::Reply::of(reply), self.cmp, self.wanted)
     }
 }
 

@@ -1,21 +1,21 @@
 //! Judges conditions: true, false, or undecided while no manager lives to tell.
 
 use crate::checks::capture::Words;
+use crate::checks::command_effect::{is_deed, repeats_itself};
 use crate::checks::condition::{
     Cmp, Condition, Kind, Loss, Object, Reference, Response, Select, Sight, Value, Where,
 };
+use crate::checks::environment::{Environment, Page, Reply, data_behind};
 use crate::checks::errors::{self, wordings};
 use crate::checks::facts::{Fact, NO_TAG, facts, files_at};
 use crate::checks::follows::follows;
 use crate::checks::hashed_answer;
-use crate::checks::input::{is_deed, repeats_itself};
 use crate::checks::notes::{noted, noted_error};
 use crate::checks::reference::fill;
-use crate::checks::sight::may_show;
+use crate::checks::shown::may_show;
 use crate::checks::trial::{Tried, printed_by, rehearsed};
 use crate::checks::typed_value;
 use crate::checks::visit::Sent;
-use crate::checks::world::{Environment, Page, Reply, data_behind};
 use docker::MessageKind;
 use lab::MachineView;
 use litemap::LiteMap;

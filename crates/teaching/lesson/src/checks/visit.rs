@@ -1,9 +1,9 @@
 //! Judges `visited`: where a learner's request entered, who answered it, and how it ended.
 
 use crate::checks::condition::{End, Server, Visit, Where};
+use crate::checks::environment::{Environment, Reply};
 use crate::checks::eval::{Scene, glob};
-use crate::checks::world::{Environment, Reply};
-use lab::tracing::{Cause, RequestTrace, Scheme, Seen, Station};
+use lab::request_trace::{Cause, RequestTrace, Scheme, Seen, Station};
 use lab::{Machine, RequestId};
 use serde::{Deserialize, Serialize};
 use terminal::{Finished, Workbench};

@@ -8,7 +8,7 @@ use crate::checks::condition::{Cmp, Condition, Reference, Rule, Value};
 use crate::checks::errors;
 use crate::checks::reference::fill;
 use crate::coaching::failure::{other_daemon, told_to_join};
-use crate::coaching::slip::slip;
+use crate::coaching::typos::slip;
 use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::format::diagnostic::{Diagnostic, Findings};
 use crate::format::lesson::feedback_of;

@@ -6,7 +6,7 @@ pub mod explain;
 pub(crate) mod failure;
 pub mod file_error;
 pub(crate) mod misread;
-pub mod slip;
 pub(crate) mod source;
+pub mod typos;
 pub mod waiting;
 pub(crate) mod why;

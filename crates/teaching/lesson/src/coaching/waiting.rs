@@ -106,7 +106,7 @@ pub(crate) fn found_no_machine(workbench: &Workbench, terminal: &str) -> bool {
 
 /// The machine that the line's request was going to, if its trace says that it is out of reach.
 fn stopped_request<'a>(workbench: &'a Workbench, terminal: &str) -> Option<&'a MachineView> {
-    use lab::tracing::Cause::{MachineFrozen, MachineOff, Split, Unplugged};
+    use lab::request_trace::Cause::{MachineFrozen, MachineOff, Split, Unplugged};
     let culprit = workbench.last_request(terminal)?.culprit()?;
     let is_silent =
         matches!(culprit.cause()?, MachineOff(_) | MachineFrozen(_) | Unplugged(_) | Split(_));

@@ -1,6 +1,6 @@
 //! What the linter says of a lesson file: a place, a code, a sentence, a way out.
 
-use crate::place::Position;
+use crate::position::Position;
 
 use locale::say;
 use serde::{Deserialize, Serialize};

@@ -17,8 +17,8 @@ use crate::coaching::source::MessageFrom;
 pub use unpassed::Failure;
 
 use crate::checks::condition::Line;
+use crate::checks::environment::Environment;
 use crate::checks::eval::Scene;
-use crate::checks::world::Environment;
 use crate::coaching::explain::Reason;
 use crate::format::lesson::{Lesson, Step};
 use api::Timestamp;
@@ -264,7 +264,7 @@ impl Player {
     /// Like [`Self::hides_causes`], for one request. An open question hides nothing of a request
     /// that went well.
     #[must_use]
-    pub fn hides_causes_of(&self, trace: &lab::tracing::RequestTrace) -> bool {
+    pub fn hides_causes_of(&self, trace: &lab::request_trace::RequestTrace) -> bool {
         reason::hides_causes_of(&self.judge, trace)
     }
 

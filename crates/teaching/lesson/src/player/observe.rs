@@ -3,7 +3,7 @@
 use super::Player;
 use super::judge::{Attempt, Before};
 use crate::MessageFrom;
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use crate::coaching::common;
 use crate::coaching::misread::misread;
 use api::Timestamp;

@@ -2,7 +2,7 @@
 //! learner had passed in another build.
 
 use super::Player;
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use serde::{Deserialize, Serialize};
 
 /// Why a step of an exam has ended and does not count.

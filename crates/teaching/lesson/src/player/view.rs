@@ -1,9 +1,9 @@
 //! What a page shows of a lesson, ready to draw.
 
 use crate::checks::condition::{Condition, Line, Object, Reference, Select};
+use crate::checks::environment::Environment;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
-use crate::checks::world::Environment;
 use crate::coaching::explain::{self, Look, UNKNOWN};
 use crate::format::ask::Ask;
 use crate::format::lesson::{Lesson, Step};

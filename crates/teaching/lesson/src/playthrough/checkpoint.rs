@@ -2,11 +2,11 @@
 //! playing only what lies between it and the checkpoint before.
 
 use super::driver::Listener;
-use super::recovery::lookout::Lookout;
 use super::recovery::preparation::Preparation;
 use super::recovery::search::Past;
 use super::trail::{Move, Trail};
 use super::{Happened, Moment, Playthrough, Witness};
+use crate::playthrough::recovery::schedule::Lookout;
 use crate::work::TimedInput;
 use api::Timestamp;
 use support::Rc;

@@ -16,22 +16,22 @@ mod guide;
 mod happened;
 mod history;
 mod journal;
+mod observer;
 mod recovery;
 pub mod replay;
 mod trail;
-mod witness;
 
 pub use checkpoint::Branch;
 pub use happened::{Cause, Happened};
 pub use history::History;
 pub use journal::{OpenCheck, StepJournal, TypedLine};
+pub use observer::Witness;
 pub use recovery::offer::{Recovery, Way};
-pub use witness::Witness;
 
 use crate::format::lesson::Lesson;
-use crate::place::Position;
 use crate::player::Player;
 use crate::player::script::ready_workbench;
+use crate::position::Position;
 use crate::script::{Next, Script};
 use crate::work::{Date, Head, TimedInput, Turn, UserInput, Work, WorkMetadata, seen};
 use api::Timestamp;

@@ -4,7 +4,7 @@
 pub mod setup;
 pub mod transcript;
 
-use crate::place::Position;
+use crate::position::Position;
 use api::Timestamp;
 use lab::Fault;
 use serde::{Deserialize, Serialize};

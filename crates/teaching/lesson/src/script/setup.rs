@@ -2,7 +2,7 @@
 
 use super::transcript::{Action, Entry, Verb};
 use super::{Next, Script, step};
-use crate::place::Position;
+use crate::position::Position;
 use lab::{LabConfig, MAX_MACHINES, machine_names};
 use rehearsal::Plan;
 use serde::{Deserialize, Serialize};

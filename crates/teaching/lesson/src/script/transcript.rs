@@ -1,6 +1,6 @@
 //! What a transcript does, as data. [`crate::format::transcript`] reads it.
 
-use crate::place::Position;
+use crate::position::Position;
 use locale::{Language, text};
 use serde::{Deserialize, Serialize};
 

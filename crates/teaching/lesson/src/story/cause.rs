@@ -1,9 +1,9 @@
 //! The cause of a failed request in words, and the command that shows it on a real server.
 
 use super::CheckCommand;
-use super::teller::Teller;
+use crate::story::narration::Teller;
 use lab::Machine;
-use lab::tracing::{Cause, Detail, FailureSite, Firewall, Party, RequestTrace, Station};
+use lab::request_trace::{Cause, Detail, FailureSite, Firewall, Party, RequestTrace, Station};
 use locale::{say, text};
 
 /// The machine at whose edge a cause stops the packets.

@@ -5,19 +5,19 @@
 //! **Invariant:** a story that must keep a cause back does not contain it.
 
 mod cause;
+mod narration;
 mod packet;
 mod page;
 mod relay;
-mod teller;
 
-use lab::tracing::Relay;
+use lab::request_trace::Relay;
 pub use packet::{Envelope, Header, Packet};
 
-use lab::tracing::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, Station};
+use lab::request_trace::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, Station};
 use lab::{Lab, Machine, RequestId};
 use locale::{Language, say, text};
+use narration::Teller;
 use serde::{Deserialize, Serialize};
-use teller::Teller;
 use terminal::WorkbenchInput;
 
 /// One request, in the reader's language.

@@ -1,8 +1,8 @@
 //! The addresses that a request carries on each leg, and the envelope around it between machines.
 
-use super::teller::Teller;
 use super::{Fate, Step};
-use lab::tracing::{Cause, Detail, Leg, Network, RequestTrace, Station};
+use crate::story::narration::Teller;
+use lab::request_trace::{Cause, Detail, Leg, Network, RequestTrace, Station};
 use lab::{Lab, Machine};
 use locale::say;
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,6 @@
 //! The beginning of an answer, as one line of text.
 
-use lab::tracing::RequestTrace;
+use lab::request_trace::RequestTrace;
 use locale::Language;
 
 /// The answer's words, and behind them the lab's notes about it.

@@ -1,7 +1,7 @@
 //! Words what a proxy did with a request: its rule, its choice, and the servers that are down.
 
-use super::teller::Teller;
-use lab::tracing::{Backend, Relay, RequestTrace, Station};
+use crate::story::narration::Teller;
+use lab::request_trace::{Backend, Relay, RequestTrace, Station};
 use locale::say;
 
 /// A caption has room for the names of so many servers that are down.

@@ -9,20 +9,20 @@
 //!
 //! [`stored`] owns the format. The types here serialize only through it.
 
-mod again;
 mod bindings;
 mod build;
+mod metadata;
 mod owned;
-mod record;
+mod replay;
 pub mod stored;
 
 use crate::format::language::language_of;
 use crate::format::link::{WorkError, pack, unpack};
-pub use again::{Again, Turn};
 pub use bindings::Bindings;
 pub use build::Build;
+pub use metadata::{Date, StepRecord, Student, WorkMetadata};
 pub use owned::{Owned, settled};
-pub use record::{Date, StepRecord, Student, WorkMetadata};
+pub use replay::{Again, Turn};
 pub use stored::{all_from_text, all_to_text};
 
 use crate::format::attached;

@@ -14,7 +14,7 @@ mod look;
 mod ls;
 mod users;
 
-use crate::place::Surroundings;
+use crate::file_access::Surroundings;
 use api::{Complaint, Timestamp};
 use copy::merge;
 pub(super) use git::request_of_clone;

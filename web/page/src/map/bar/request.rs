@@ -5,7 +5,7 @@ use crate::map::{Action, Shown, State, pane};
 use crate::shared::{Intent, Mode};
 use crate::widgets::{icon, send};
 use lab::RequestId;
-use lab::tracing::{Asked, Occasion, Scheme, Seen};
+use lab::request_trace::{Asked, Occasion, Scheme, Seen};
 use lesson::Switch;
 use lesson::story::{CheckCommand, Step, Story};
 use locale::{Language, say, text};

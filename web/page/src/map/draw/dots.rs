@@ -8,7 +8,7 @@ use crate::map::shapes::{group, path};
 use crate::platform::dom;
 use api::Timestamp;
 use lab::RequestId;
-use lab::tracing::Seen;
+use lab::request_trace::Seen;
 use lesson::story::Story;
 use yew::prelude::*;
 

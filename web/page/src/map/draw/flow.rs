@@ -4,7 +4,7 @@ use super::Drawing;
 use super::tiles::labels;
 use crate::map::layout::{Layout, Point, Route, Tile};
 use crate::map::shapes::{cross, group, number, path, rect, sign};
-use lab::tracing::Seen;
+use lab::request_trace::Seen;
 use lesson::story::{Fate, Step, Story};
 use yew::prelude::*;
 

@@ -10,7 +10,7 @@ use super::grid::MARGIN;
 use super::head::TAB_RISE;
 use super::{Area, Kind, Layout, Line, PlacedCard, Point, Tile, to_u32};
 use crate::picture::Unit;
-use lab::tracing::Party;
+use lab::request_trace::Party;
 use lesson::story::{Fate, Spot, Step, Story};
 
 /// The height at which a line passes between the client and the ports.

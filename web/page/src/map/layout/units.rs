@@ -7,7 +7,7 @@ use super::{Ink, Kind, Scene, Tile, Word, letters_in};
 use crate::map::choice::Choice;
 use crate::map::standing::{belief_words, state_word};
 use crate::picture::{Card, Look, Unit, shorten};
-use lab::tracing::{Backend, Party};
+use lab::request_trace::{Backend, Party};
 use lesson::story::Spot;
 use locale::text;
 

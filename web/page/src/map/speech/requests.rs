@@ -3,7 +3,7 @@
 use crate::map::{Caller, Shown};
 use crate::shared::Shared;
 use api::{SECOND_US, Timestamp};
-use lab::tracing::{Occasion, Seen};
+use lab::request_trace::{Occasion, Seen};
 use lesson::story::Story;
 use locale::say;
 use support::Rc;

@@ -8,7 +8,7 @@ use crate::open_lab::OpenLab;
 use api::{SECOND_US, Timestamp};
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
-use lab::tracing::{Asked, Occasion, RequestTrace, Scheme, Seen, Station};
+use lab::request_trace::{Asked, Occasion, RequestTrace, Scheme, Seen, Station};
 use lab::{Lab, Origin, RequestId};
 use wire::Mark;
 

@@ -7,7 +7,7 @@ pub(super) use condition::Results;
 use super::OpenLab;
 use super::publish::shared;
 use lab::Lab;
-use lab::tracing::{RequestTrace, Seen};
+use lab::request_trace::{RequestTrace, Seen};
 use lesson::Player;
 use lesson::story::Story;
 use locale::Language;

@@ -1,6 +1,6 @@
 //! From the files that a person hands in to a plan.
 
-use authoring::intake::{self, Handed};
+use authoring::file_import::{self, Handed};
 use grading::has_ending;
 use lesson::format::encoding::decode;
 use locale::say;
@@ -96,7 +96,7 @@ pub(super) fn sort(handed: Vec<Read>) -> Vec<FromWorker> {
             Err(why) => notices.push(refused(&path, &why)),
         }
     }
-    let (chosen, omissions) = intake::choose_with_reasons(all);
+    let (chosen, omissions) = file_import::choose_with_reasons(all);
     notices.extend(omissions.told().map(Notice::Plain));
 
     let mut files = Vec::new();

@@ -3,7 +3,7 @@
 
 use super::files::{plan, text_of};
 use api::{Availability, NodeRole};
-use authoring::intake::{MAX_ALL, MAX_EACH, MAX_FILES};
+use authoring::file_import::{MAX_ALL, MAX_EACH, MAX_FILES};
 use lab::os::absolute;
 use rehearsal::{Source, folder};
 use serde_json::{Value, json};

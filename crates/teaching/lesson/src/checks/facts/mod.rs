@@ -10,8 +10,8 @@ pub use settings::BUILT_IN_NETWORKS;
 
 use crate::checks::columns::Network;
 use crate::checks::condition::Kind;
+use crate::checks::environment::{Environment, Row, Source};
 use crate::checks::flags::Setting;
-use crate::checks::world::{Environment, Row, Source};
 use crate::checks::{columns, data};
 use api::{Task, Timestamp};
 use docker::Inspected;

@@ -14,7 +14,7 @@ use crate::checks::subject::Subject;
 use crate::coaching::failure::{self, failure};
 use crate::coaching::file_error::FileError;
 use crate::coaching::misread::misread;
-use crate::coaching::slip::{missing, slip, unknown_flag};
+use crate::coaching::typos::{missing, slip, unknown_flag};
 use crate::coaching::waiting::{INTERRUPTED, found_no_machine, unanswered};
 use crate::coaching::{common, explain};
 use crate::format::lesson::Step;

@@ -3,7 +3,7 @@
 use super::reason::{self, is_secret};
 use super::rules::Fit;
 use crate::MessageFrom;
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use crate::player::judge::Judge;
 use api::Note;
 use serde::{Deserialize, Serialize};

@@ -4,7 +4,7 @@ use super::comparison::Evidence;
 use super::diagnosis::{Diagnosis, Kind};
 use super::timer::Stage;
 use super::{Coach, reason, symptoms};
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use crate::coaching::explain::Reason;
 use crate::player::judge::{Attempt, Judge};
 use terminal::Workbench;

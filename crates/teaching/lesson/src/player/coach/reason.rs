@@ -2,13 +2,13 @@
 
 use super::{absent, followed};
 use crate::checks::condition::{Condition, Line};
+use crate::checks::environment::Environment;
 use crate::checks::eval::Scene;
 use crate::checks::trial::grounds;
-use crate::checks::world::Environment;
 use crate::coaching::explain::{self, Reason};
 use crate::player::State;
 use crate::player::judge::Judge;
-use lab::tracing::{RequestTrace, Seen};
+use lab::request_trace::{RequestTrace, Seen};
 use locale::say;
 use terminal::Workbench;
 

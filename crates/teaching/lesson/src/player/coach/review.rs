@@ -1,9 +1,9 @@
 //! Remarks on what the repair of an incident has made less safe. The step passes all the same.
 
 use crate::checks::condition::{Condition, Select, Value, Where};
+use crate::checks::environment::Environment;
 use crate::checks::safety::{self, Change, Opening, Protection, Safety, Weakening};
 use crate::checks::subject::Subject;
-use crate::checks::world::Environment;
 use crate::format::lesson::Lesson;
 use crate::player::judge::Judge;
 use locale::{Language, say};

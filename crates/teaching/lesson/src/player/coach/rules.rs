@@ -3,10 +3,10 @@
 use super::{Coach, RECENT};
 use crate::checks::capture::Words;
 use crate::checks::condition::{Condition, Rule, Value};
+use crate::checks::environment::Environment;
 use crate::checks::eval::Scene;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
-use crate::checks::world::Environment;
 use crate::player::judge::{Attempt, Judge};
 use serde::{Deserialize, Serialize};
 use std::cell::Cell;

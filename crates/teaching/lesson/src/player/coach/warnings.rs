@@ -2,7 +2,7 @@
 
 use super::reason::has_own_words;
 use super::{Coach, Ground};
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use crate::player::Message;
 use crate::player::judge::Judge;
 use serde::{Deserialize, Serialize};

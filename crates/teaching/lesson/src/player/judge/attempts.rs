@@ -3,9 +3,9 @@
 use super::rules::ran;
 use super::{Judge, Progress, State, Whole};
 use crate::checks::condition::{Condition, Rule};
+use crate::checks::environment::Environment;
 use crate::checks::eval::Done;
 use crate::checks::subject::Subject;
-use crate::checks::world::Environment;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,12 +1,12 @@
 //! The variables of a lesson: which object each stands for, and whether that object is gone.
 
 use super::Judge;
-use super::namesake;
 use crate::checks::columns;
 use crate::checks::condition::{Condition, Kind};
+use crate::checks::environment::Environment;
 use crate::checks::eval::Binding;
 use crate::checks::facts::facts;
-use crate::checks::world::Environment;
+use crate::player::judge::recreated;
 use std::collections::BTreeMap;
 use support::Rc;
 use terminal::Finished;
@@ -50,8 +50,8 @@ impl Judge {
     fn follow_objects(&mut self, world: &dyn Environment) {
         for (var, binding) in &mut self.bindings {
             let Some(all) = facts(binding.kind, world) else { continue };
-            if let Some(new) = namesake::of(binding, &all)
-                && !namesake::is_refused(&self.lesson, self.current, var, binding.kind)
+            if let Some(new) = recreated::of(binding, &all)
+                && !recreated::is_refused(&self.lesson, self.current, var, binding.kind)
             {
                 let old = std::mem::replace(&mut binding.id, new.id.clone());
                 binding.first_id.get_or_insert(old);
@@ -99,5 +99,5 @@ impl Judge {
 /// Whether neither a bound object nor a namesake is there, as far as anybody can tell.
 fn is_gone(binding: &Binding, world: &dyn Environment) -> bool {
     let Some(all) = facts(binding.kind, world) else { return false };
-    all.iter().all(|fact| fact.id != binding.id) && namesake::of(binding, &all).is_none()
+    all.iter().all(|fact| fact.id != binding.id) && recreated::of(binding, &all).is_none()
 }

@@ -2,8 +2,8 @@
 
 use super::Judge;
 use crate::checks::condition::{Condition, Sight};
+use crate::checks::environment::Environment;
 use crate::checks::eval::Done;
-use crate::checks::world::Environment;
 use api::{NodeRole, Timestamp};
 use serde::{Deserialize, Serialize};
 use support::Rc;

@@ -1,7 +1,7 @@
 //! When the judge must look at the lab again. Most events change nothing that a check can see.
 
 use super::Judge;
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use api::{Timestamp, Version};
 use serde::{Deserialize, Serialize};
 

@@ -3,8 +3,8 @@
 use super::{Attempt, Judge};
 use crate::checks::capture::opened;
 use crate::checks::condition::{Condition, Rule, Value};
+use crate::checks::environment::Environment;
 use crate::checks::eval::{Done, Scene, glob};
-use crate::checks::world::Environment;
 use crate::format::lesson::Step;
 use crate::format::markdown::Block;
 use crate::format::transcript::matches;

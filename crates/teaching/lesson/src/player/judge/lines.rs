@@ -2,10 +2,10 @@
 
 use super::{Judge, State};
 use crate::checks::condition::{Condition, Line};
+use crate::checks::environment::{Environment, Source};
 use crate::checks::eval::Scene;
 use crate::checks::subject::Cost;
 use crate::checks::trial::{grounds, trial};
-use crate::checks::world::{Environment, Source};
 use api::Timestamp;
 use support::{Derived, Rc};
 

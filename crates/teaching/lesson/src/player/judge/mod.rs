@@ -8,14 +8,14 @@
 //! **Invariant:** the judge knows nothing of the coach, and words no message.
 
 mod attempts;
+mod backoff;
 mod bind;
 mod commands;
 mod due;
 mod expected;
 mod lines;
-mod namesake;
 mod open;
-mod rest;
+mod recreated;
 mod rules;
 
 pub(super) use attempts::{Attempt, Before};
@@ -23,18 +23,18 @@ pub(super) use rules::Whole;
 
 use super::{Failure, State};
 use crate::checks::condition::{Condition, Line};
+use crate::checks::environment::{Environment, Source};
 use crate::checks::eval::{Binding, Done, Scene};
 use crate::checks::subject::Subject;
 use crate::checks::trial::Tried;
 use crate::checks::visit::Requests;
-use crate::checks::world::{Environment, Source};
 use crate::format::lesson::{Lesson, Step};
 use api::{NodeRole, Timestamp};
 use attempts::Headway;
+use backoff::Rest;
 use due::Seen;
 use litemap::LiteMap;
 use locale::Language;
-use rest::Rest;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::{Derived, Rc};

@@ -2,8 +2,8 @@
 
 use super::{Judge, State};
 use crate::checks::condition::{Condition, Line};
+use crate::checks::environment::Environment;
 use crate::checks::subject::Subject;
-use crate::checks::world::Environment;
 
 impl Judge {
     /// The lines that do not count as met, with their places.

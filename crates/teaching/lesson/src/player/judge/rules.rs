@@ -3,11 +3,11 @@
 use super::{Attempt, Judge};
 use crate::checks::capture::{Words, fits, opened};
 use crate::checks::condition::{Cmp, Condition, Kind, Line, Loss, Rule, Value, Wanted};
+use crate::checks::environment::Environment;
 use crate::checks::errors::wordings;
 use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::facts::facts;
 use crate::checks::subject::Subject;
-use crate::checks::world::Environment;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use terminal::Finished;

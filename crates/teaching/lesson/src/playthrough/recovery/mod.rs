@@ -19,11 +19,11 @@
 
 pub(super) mod files;
 mod fix;
-pub(super) mod lookout;
 pub(super) mod offer;
 pub(super) mod omission;
 pub(super) mod preparation;
 pub(super) mod probe;
 mod quotation;
 mod repair;
+pub(super) mod schedule;
 pub(super) mod search;

@@ -10,16 +10,16 @@
 //! **Invariant:** every stored name is spelled out in this module, so the lab's types can change
 //! freely. Reading accepts every format, and writing produces only [`FORMAT`].
 
-mod act;
 mod fault;
 mod input;
 mod key;
-mod record;
+mod metadata;
 mod supply;
+mod timed_input;
 mod upgrade;
 
-pub(super) use act::StoredTimedInput;
-pub(super) use record::StoredRecord;
+pub(super) use metadata::StoredRecord;
+pub(super) use timed_input::StoredTimedInput;
 
 use super::{Build, Head, TimedInput, Work, edition};
 use crate::format::link::WorkError;

@@ -3,7 +3,7 @@
 use super::{OPENERS, Reader};
 use crate::checks::columns;
 use crate::checks::condition::{Cmp, Condition, Kind, Object, Select, Sight, Value};
-use crate::checks::sight::can_be_shown;
+use crate::checks::shown::can_be_shown;
 use crate::format::diagnostic::{did_you_mean, meant_or_all, nearest};
 use crate::format::token::{Fix, Slip, Token};
 use locale::{say, text};

@@ -6,8 +6,8 @@ mod typo;
 
 use super::diagnosis::Diagnosis;
 use super::reason::line_to_explain;
+use crate::checks::environment::Environment;
 use crate::checks::eval::bare;
-use crate::checks::world::Environment;
 use crate::player::judge::Judge;
 use crate::script::transcript::Action;
 use api::{Note, note};

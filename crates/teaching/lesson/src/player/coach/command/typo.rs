@@ -2,7 +2,7 @@
 
 use super::meant::{Meant, commands, difference, simple, split};
 use crate::checks::eval::Scene;
-use crate::coaching::slip::{PATHS, path_of};
+use crate::coaching::typos::{PATHS, path_of};
 use crate::format::diagnostic::distance;
 use crate::player::coach::comparison::StepText;
 use crate::player::judge::Judge;

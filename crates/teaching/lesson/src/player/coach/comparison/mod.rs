@@ -19,7 +19,7 @@ pub(super) use phrase::StepText;
 
 use super::diagnosis::Diagnosis;
 use super::reason::is_secret;
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use crate::player::judge::Judge;
 use crate::script::transcript::{Action, Transcript, Verb};
 use crate::script::{Next, Script, step};

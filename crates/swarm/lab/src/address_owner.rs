@@ -3,7 +3,7 @@
 //! The search covers the whole swarm, so it also finds tasks that the caller's node does not know.
 
 use crate::request::{answers_to, is_called, party_of, party_of_record};
-use crate::tracing::Party;
+use crate::request_trace::Party;
 use crate::{Lab, Machine};
 use api::{ContainerId, Task};
 use manager::Store;

@@ -3,10 +3,10 @@
 //! An object counts if it fitted the selector when the command ended. So the player asks then, and
 //! keeps the answer with the command.
 
+use crate::checks::command_effect::{is_deed, repeats_itself};
 use crate::checks::condition::{Kind, Object, Sight, Value};
 use crate::checks::eval::{Scene, glob};
 use crate::checks::facts::Fact;
-use crate::checks::input::{is_deed, repeats_itself};
 use terminal::Finished;
 
 /// The length of an id in Docker's tables.

@@ -1,7 +1,7 @@
-//! The steps at which a class had trouble, and why: the commonest open check and error of each.
+//! The steps at which a class had trouble, each with its most common unmet check and error.
 
-use super::trail::{check_text, error_text};
 use super::{Row, Sheet};
+use crate::activity::{check_text, error_text};
 use locale::{Language, say};
 use std::cmp::Reverse;
 

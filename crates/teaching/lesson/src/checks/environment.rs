@@ -4,7 +4,7 @@ use crate::checks::condition::{Kind, Line, Where};
 use api::{NodeRole, Timestamp};
 use lab::os::HttpRequest;
 use lab::os::tls::Hello;
-use lab::tracing::Cause;
+use lab::request_trace::Cause;
 use lab::{HttpOutcome, HttpReply, Lab, Origin, View};
 use serde::{Deserialize, Serialize};
 use terminal::{Workbench, WorkbenchInput};

@@ -6,7 +6,7 @@ pub mod html;
 mod markdown;
 pub(crate) mod pages;
 
-use crate::draft::stage::{Stage, wait};
+use crate::draft::sandbox::{Stage, wait};
 use lesson::Lesson;
 use lesson::format::ask::Ask;
 use lesson::format::markdown::{Block, Inline, blocks};

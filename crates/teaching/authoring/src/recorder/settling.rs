@@ -1,6 +1,6 @@
 //! Finds out how long a lab needs until an input has had all its consequences.
 
-use crate::draft::stage::{settle, wait};
+use crate::draft::sandbox::{settle, wait};
 use api::SECOND_US;
 use lesson::script::step;
 use lesson::script::transcript::Entry;

@@ -4,7 +4,7 @@
 
 use crate::lab::Lab;
 use crate::request::{Target, WebRequest};
-use crate::tracing::{Cause, FailureSite, Network, Station};
+use crate::request_trace::{Cause, FailureSite, Network, Station};
 use crate::{HttpOutcome, Machine, RequestId};
 use os::HttpResponse;
 use os::tls::{Certificate, Issuer};

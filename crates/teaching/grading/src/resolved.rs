@@ -1,8 +1,5 @@
 //! Whose each work is and which text grades it, as far as the files and the answers tell.
 
-use super::copies::{self, Likeness};
-use super::count::{Count, Job, Results};
-use super::family::{Family, Plan, Use};
 use super::gradebook::{Attempt, Gradebook};
 use super::inputs::{Inputs, Submission};
 use super::owners::Entry;
@@ -12,7 +9,10 @@ use super::report::{Report, plain};
 use super::row::Row;
 use super::sources::{Edition, Source, Sources};
 use super::text::Origin;
-use authoring::namesake::Course;
+use crate::copied_work::{self, Likeness};
+use crate::replay_cache::{Count, Job, Results};
+use crate::text_versions::{Family, Plan, Use};
+use authoring::name_collision::Course;
 use lesson::Lesson;
 use locale::Language;
 use std::collections::{BTreeMap, BTreeSet};
@@ -104,7 +104,7 @@ impl Settled {
         let mut attempts = Vec::from_iter(all.map(|(place, it)| self.attempt(place, it, results)));
         translate(&mut attempts, course);
         let works = inputs.submissions.iter().zip(&attempts);
-        let likes = copies::find(
+        let likes = copied_work::find(
             works.filter_map(|(it, attempt)| Some((it.work.as_ref().ok()?, &attempt.row))),
         );
         let places = inputs.submissions.iter().enumerate().filter(|(_, it)| it.work.is_ok());

@@ -1,4 +1,5 @@
-//! A hasty student, who does a step while the one before it only waits for the lab to settle.
+//! Checks that a step still passes for a student who starts it while the previous step only waits
+//! for the lab to settle.
 //!
 //! She is trapped if the earlier step then passes, and hers stays open although she waits, looks
 //! again and repeats the whole solution. If her inputs undo the earlier step, she is not: its list

@@ -3,10 +3,10 @@
 //! Only the teacher's texts grade. Any other needs the teacher's word, and so does the choice
 //! between two of them that judge differently: a correction and next week's copy look alike.
 
-use super::handed::base;
 use super::questions::{Change, Choice, GroupWording, Interview, Member, Question, digest};
 use super::sources::{Edition, Source};
 use super::text::{Origin, Text};
+use crate::submission_path::base;
 use locale::say;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,7 +3,7 @@
 
 use super::{Judge, State};
 use crate::checks::condition::{Condition, Line};
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 

@@ -1,7 +1,7 @@
 //! Puts files that a person has handed in on a machine.
 
 use super::OpenLab;
-use authoring::intake::{self, Handed};
+use authoring::file_import::{self, Handed};
 use grading::has_ending;
 use lesson::work::UserInput;
 use locale::say;
@@ -40,7 +40,7 @@ impl OpenLab {
     }
 
     pub(crate) fn put_files(&mut self, machine: &str, files: Vec<Read>) {
-        let (files, omissions) = intake::choose_with_reasons(self.unpacked(machine, files));
+        let (files, omissions) = file_import::choose_with_reasons(self.unpacked(machine, files));
         self.tell_of_omissions(omissions.told());
         let dir =
             self.workbench().directory(machine).unwrap_or("/root").trim_end_matches('/').to_owned();

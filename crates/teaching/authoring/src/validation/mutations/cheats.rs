@@ -1,9 +1,9 @@
 //! What a lazy learner tries: a line of the solution is left out, echoed or asked for its help, or
 //! the data is deleted and typed again.
 
-use super::super::mishaps::volume_removals;
 use super::super::{Solved, typed, unseen};
 use super::{Ground, command, verb};
+use crate::validation::disturbances::volume_removals;
 use lesson::checks::comparison::Comparison;
 use lesson::checks::condition::Condition;
 use lesson::format::diagnostic::Findings;

@@ -6,7 +6,7 @@ pub mod github;
 mod tests;
 
 use crate::archive::{self, Room, is_system_file};
-use crate::omission::{Omissions, Reason};
+use crate::skipped_file::{Omissions, Reason};
 use lab::os::github::Skipped;
 use lesson::format::unicode::composed;
 

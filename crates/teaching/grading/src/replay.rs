@@ -3,7 +3,7 @@
 use super::grade::Graded;
 use super::limit::{Allowance, Limit};
 use super::row::headings;
-use super::tail::{Tail, Wait};
+use crate::idle_time::{Tail, Wait};
 use api::{SECOND_US, Timestamp};
 use lesson::Lesson;
 use lesson::playthrough::StepJournal;

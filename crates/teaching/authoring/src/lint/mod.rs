@@ -1,5 +1,5 @@
-//! Findings for the author of a lesson, beside those that keep it from being read. The page opens
-//! a lesson in spite of them: its reader wants to begin.
+//! Warnings for the author of a lesson that can be found without playing it. A lesson with such
+//! warnings still opens in the page.
 
 mod agreement;
 mod exam;

@@ -1,8 +1,8 @@
 //! The world around one node while it acts.
 
+use crate::decision_log::TraceEvent;
 use crate::event::Event;
 use crate::lab::Lab;
-use crate::trace::TraceEvent;
 use crate::{Answer, CallId, Machine, Verdict};
 use api::{ClusterId, ContainerId, Timestamp};
 use engine::registry::Question;

@@ -2,7 +2,7 @@
 
 use super::{Count, Fate, Spot, Step, Turn, address, cause, result};
 use api::Timestamp;
-use lab::tracing::{Balancer, FailureSite, Leg, Network, Party, RequestTrace, Seen, Station};
+use lab::request_trace::{Balancer, FailureSite, Leg, Network, Party, RequestTrace, Seen, Station};
 use lab::{Machine, View};
 use locale::{Language, say};
 

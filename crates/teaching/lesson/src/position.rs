@@ -1,4 +1,4 @@
-//! Where something stands in a lesson's file.
+//! A position in a lesson file.
 
 use serde::{Deserialize, Serialize};
 

@@ -3,9 +3,9 @@
 //! **Invariant:** students can read every copied file, so none that may hold a secret is copied.
 
 use super::script::is_compose;
-use crate::draft::stage::Stage;
-use crate::foreign::inputs::{Input, Role, inputs};
-use crate::intake::{Handed, choose_with_reasons};
+use crate::draft::sandbox::Stage;
+use crate::file_import::{Handed, choose_with_reasons};
+use crate::page_commands::inputs::{Input, Role, inputs};
 use lesson::format::encoding::{decode, is_binary};
 use locale::say;
 use std::collections::{BTreeSet, VecDeque};
@@ -152,7 +152,7 @@ fn in_lab(path: &str) -> String {
 }
 
 fn exists(path: &str, machine: &str, workbench: &Workbench) -> bool {
-    crate::foreign::has_file(workbench, machine, &in_lab(path))
+    crate::page_commands::has_file(workbench, machine, &in_lab(path))
 }
 
 fn file_name(path: &str) -> &str {

@@ -3,7 +3,7 @@
 //! Undo and a new start take acts back, and leave the record as it is. All of it is what the
 //! learner's device said, so it can show an honest learner's way and proves nothing.
 
-use crate::checks::world::Environment;
+use crate::checks::environment::Environment;
 use crate::format::lesson::Step;
 use crate::player::{Failure, Player};
 use crate::work::stored::StoredRecord;

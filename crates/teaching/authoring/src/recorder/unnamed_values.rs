@@ -11,7 +11,7 @@ pub(super) use known::{Known, Texts};
 
 use super::Offer;
 use super::offers::parsed;
-use crate::advice::steps::VALUES;
+use crate::lint::steps::VALUES;
 use lesson::checks::condition::{Cmp, Condition, Kind, Object, Select, Sight, Value, Visit, Where};
 use lesson::checks::flags::as_typed;
 

@@ -1,14 +1,14 @@
 //! The replays that grade a work. Each is made once, however often the teacher's answers change.
 
-use super::family::Plan;
 use super::grade::{Graded, Remark};
 use super::keys::KeyKind;
 use super::names::{Closeness, Name};
 use super::owners::Signature;
 use super::people::Sender;
-use super::recount::{Outcome, Recount};
 use super::sources::Edition;
 use super::text::Text;
+use crate::replay::{Outcome, Recount};
+use crate::text_versions::Plan;
 use lesson::format::exam;
 use lesson::work::{Student, Work};
 use lesson::{Lesson, Step};

@@ -6,7 +6,7 @@
 
 use super::{Candidate, Handed, MAX_EACH, choose_with_reasons, is_lfs_pointer, need_of};
 use crate::archive::Unpacked;
-use crate::omission::{Omissions, Reason};
+use crate::skipped_file::{Omissions, Reason};
 use lab::os::github::{DEFAULT_BRANCH, Download, File, Skipped, Source};
 use lesson::format::path::to_link;
 use locale::say;
