@@ -23,6 +23,7 @@ pub mod entries;
 mod fnv;
 mod rc;
 pub mod scope;
+pub mod snapshot;
 
 pub use derived::Derived;
 pub use fnv::{Fnv, fnv, fnv32};

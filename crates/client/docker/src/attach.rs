@@ -9,13 +9,13 @@ use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
 use api::{ApiError, Item, Request, Response};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Ctrl+P, Ctrl+Q.
 const DETACH_KEYS: [u8; 2] = [16, 17];
 
 /// An attached program.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Attach {
     /// Opens the stream.
     open: Request,

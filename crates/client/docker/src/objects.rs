@@ -5,8 +5,8 @@ use crate::format::listing::Listing;
 use crate::message::Message;
 use crate::script::{Cx, Flow, Part, Stop, confused, error_text, fail, not_found_text};
 use api::{ApiError, Noun, Request, Response};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
 /// Prints a list as `--format` and `-q` want it.
 pub(crate) fn show(cx: &mut Cx<'_>, parsed: &Parsed, listing: &Listing) -> Flow {
@@ -116,7 +116,7 @@ pub(crate) fn end_with(errors: Vec<Message>) -> Flow {
 }
 
 /// Names of nodes and services by id; what is gone keeps its id.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Names {
     pub(crate) nodes: BTreeMap<String, String>,
     pub(crate) services: BTreeMap<String, String>,

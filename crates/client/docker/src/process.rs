@@ -7,13 +7,14 @@ use crate::MessageKind;
 use api::{ApiError, Item, Release, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
 /// Numbers a command's outstanding requests, chosen by the command, unique within it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Call(pub u32);
 
 /// A command's surroundings when it starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Env {
     /// The Docker that is installed.
     pub release: Release,
@@ -42,7 +43,7 @@ pub struct Env {
 }
 
 /// The input with which a command goes on. Each one carries the present instant.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum Input {
     /// The first resumption.
     Start,
@@ -74,7 +75,7 @@ pub enum Input {
 }
 
 /// A command's wish.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum Step {
     /// One request, one answer.
     Ask(Call, Request),
@@ -128,7 +129,7 @@ pub enum Step {
 }
 
 /// What the client knows of a deployment, and a swarm does not keep.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum DeployEvent {
     /// `stack deploy` has read one of its files, and has not parsed it yet.
     Read {
@@ -151,7 +152,7 @@ pub enum DeployEvent {
 }
 
 /// A Compose file as `stack deploy` has read it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct StackFile {
     /// Its absolute path. Standard input has none.
     pub path: Option<String>,
@@ -160,5 +161,5 @@ pub struct StackFile {
 }
 
 /// The surroundings that every resumption hears of beside its input.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub struct Now(pub Timestamp);

@@ -6,10 +6,10 @@ use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
 use api::{Item, PullItem, Reference, Request, Response};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// A pull under way.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Pull {
     /// Until it is sent.
     request: Option<Request>,

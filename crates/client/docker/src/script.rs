@@ -16,13 +16,13 @@ use crate::message::Message;
 use crate::process::{Call, DeployEvent, Env, Input, Now, Step};
 use crate::sub::{Io, Sub};
 use api::{ApiError, ErrorKind, Note, Noun, Release, Request, Response, Timestamp, Words};
-use serde::{Deserialize, Serialize};
 use std::any::Any;
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// A running client command.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Process {
     argv: Vec<String>,
     env: Env,
@@ -54,14 +54,14 @@ pub struct Process {
 type Kept = BTreeMap<usize, (usize, usize, std::rc::Rc<dyn Any>)>;
 
 /// The answer to one question, and the instant at which it came.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Entry {
     now: Now,
     got: Got,
 }
 
 /// The answer to a question.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Got {
     /// The daemon's answers, in the order of the requests.
     Answers(Vec<Result<Response, ApiError>>),

@@ -10,6 +10,7 @@ use crate::service::progress::Converge;
 use crate::system::events::Events;
 use api::{ApiError, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The surroundings of a waiting part.
 pub(crate) struct Io<'a> {
@@ -64,7 +65,7 @@ pub(crate) enum Asked {
 }
 
 /// A part of a command that waits.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Sub {
     Ask(Vec<Asked>),
     ReadFile(String),

@@ -13,8 +13,8 @@ use crate::{Launch, machine};
 use api::{Note, Timestamp};
 pub use night::Night;
 use os::users::{Account, ROOT_PATH};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
+use support::snapshot::{Load, Save};
 use table::Mistake;
 pub use table::{Job, Schedule};
 
@@ -35,7 +35,7 @@ const FOLDERS: [(&str, &str); 4] = [
 ];
 
 /// The cron of one machine.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Cron {
     pub(crate) is_stopped: bool,
     log: VecDeque<(Timestamp, Logged)>,
@@ -46,7 +46,7 @@ pub struct Cron {
 }
 
 /// An entry of cron's log, about the job in a session.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Logged {
     Started { session: u32, user: String, command: String },
     Printed(u32),

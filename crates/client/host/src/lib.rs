@@ -21,8 +21,8 @@ pub mod units;
 use api::{Complaint, Note};
 use lab::{Machine, Printed};
 use os::users::{Account, User};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 use system::System;
 
 /// How a program begins.
@@ -59,7 +59,7 @@ impl<P> Start<P> {
 }
 
 /// A program that has not ended at once.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum Program {
     /// Waits before it says that nobody answers.
     SshFails {

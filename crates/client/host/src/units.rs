@@ -7,10 +7,10 @@ use super::ssh::server::{Server, read_sshd, run_sshd, start_sshd};
 use super::system::{Change, Report, System};
 use super::systemd::told;
 use super::{Start, done, failed, lacking, noted};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The state of cron and sshd on one machine.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Units {
     pub cron: Cron,
     pub(crate) ssh: Server,

@@ -24,6 +24,7 @@ use os::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// The most redirections that one visit follows.
 const REDIRECTIONS: u32 = 10;
@@ -129,7 +130,7 @@ pub enum Failure {
     TooLarge,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Browser {
     page: Rc<Page>,
     at: Option<Address>,
@@ -144,7 +145,7 @@ pub(crate) struct Browser {
     pool: Pool,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 enum Awaited {
     /// The document, after so many redirections.
     Document(u32),

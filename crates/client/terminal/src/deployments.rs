@@ -8,12 +8,12 @@ use crate::session::At;
 use crate::workbench::Workbench;
 use api::{ErrorKind, Noun, Request};
 use docker::{DeployEvent, MessageKind, StackFile};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// What one `docker stack deploy` has read.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Deployment {
     /// The stack's name.
     pub stack: String,
@@ -32,7 +32,7 @@ pub struct Deployment {
 }
 
 /// A `stack deploy` or `service create` that failed before the swarm had all its services.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct RefusedDeployment {
     /// The command and its error.
     pub command: Finished,
@@ -42,7 +42,7 @@ pub struct RefusedDeployment {
     pub missing: Option<(Noun, String)>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Deployments {
     /// The last accepted one of each stack, the newest last.
     accepted: Vec<Rc<Deployment>>,
@@ -50,7 +50,7 @@ pub(crate) struct Deployments {
 }
 
 /// What a running client has told of its deployment.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Deploying {
     unsent: Option<Deployment>,
     missing: Option<(Noun, String)>,

@@ -9,8 +9,8 @@ mod undo;
 mod vi;
 
 use api::{Legacy, Quirk};
-use serde::{Deserialize, Serialize};
 use sh::Key;
+use support::snapshot::{Load, Save};
 
 /// The sign that stands before the cursor's character on an editor's screen.
 pub const CARET: char = '▏';
@@ -30,7 +30,7 @@ pub(crate) enum Asked {
 }
 
 /// A file being edited.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Nano {
     name: String,
     lines: Vec<String>,
@@ -56,7 +56,7 @@ pub(crate) struct Nano {
     has_former_keys: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 enum Ask {
     Nothing,
     /// Save before leaving?

@@ -2,6 +2,7 @@
 
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// One simple command that ended: each command of a pipe or of a loop gives one. A line that the
 /// shell itself refused gives one without words.
@@ -96,7 +97,7 @@ pub struct MachineFile {
 }
 
 /// Things that the shell cannot do itself and hands to its owner.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum WorkbenchEvent {
     /// A lab word that concerns the lesson or the page: `ajuda`, `dica`, `passo`, `desfazer`,
     /// `refazer`, `reiniciar`, `solucao`, `compartilhar`. The canonical Portuguese word, without

@@ -10,16 +10,16 @@ use crate::session::Program;
 use crate::terminal::Terminal;
 use crate::workbench::Workbench;
 use lab::Machine;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The last input was a text for this terminal, which should now look like this.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Pending {
     terminal: Machine,
     look: Look,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 enum Look {
     /// The text stands in the prompt's line, and the terminal has this revision.
     Line(u64),

@@ -6,11 +6,11 @@ use api::Timestamp;
 use lab::{CallId, Machine};
 use litemap::LiteMap;
 use os::users::User;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
 /// A program's question: its terminal, session and ticket.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
 pub(crate) struct At {
     pub(crate) terminal: Machine,
     pub(crate) session: u32,
@@ -18,7 +18,7 @@ pub(crate) struct At {
 }
 
 /// One shell.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Session {
     /// Where it runs.
     pub(crate) machine: Machine,
@@ -33,7 +33,7 @@ pub(crate) struct Session {
 }
 
 /// A program the host runs.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Child {
     pub(crate) words: Vec<String>,
     pub(crate) cwd: String,
@@ -60,7 +60,7 @@ pub(crate) struct Child {
 }
 
 /// A nested prompt as far as it can be seen from outside.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Inside {
     pub(crate) container: String,
     /// The line being typed.
@@ -70,7 +70,7 @@ pub(crate) struct Inside {
 }
 
 /// The kind of a program, with its state.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Program {
     Docker {
         process: Box<docker::Process>,
@@ -92,7 +92,7 @@ pub(crate) enum Program {
 }
 
 /// Where a client's requests go.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) enum Target {
     Machine(Machine),
     /// Nobody listens there.
@@ -102,7 +102,7 @@ pub(crate) enum Target {
 }
 
 /// `watch`
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Watch {
     pub(crate) command: String,
     pub(crate) every_us: u64,
@@ -113,7 +113,7 @@ pub(crate) struct Watch {
 }
 
 /// Why a terminal reads: for the program with this ticket.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Reading {
     pub(crate) session: u32,
     pub(crate) ticket: sh::Ticket,

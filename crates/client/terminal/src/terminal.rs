@@ -6,9 +6,9 @@ use crate::session::{Reading, Session};
 use api::{Note, Timestamp, Words};
 use lab::Machine;
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Most blocks kept.
 const MAX_BLOCKS: usize = 500;
@@ -17,7 +17,7 @@ const MAX_BLOCKS: usize = 500;
 const MAX_NOTED: usize = 64;
 
 /// A terminal on a machine.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Terminal {
     pub(crate) machine: Machine,
     pub(crate) sessions: LiteMap<u32, Session>,
@@ -48,7 +48,7 @@ pub(crate) struct Terminal {
 }
 
 /// A line under way in one session of the stack.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Running {
     pub(crate) session: u32,
     pub(crate) line: String,

@@ -6,11 +6,11 @@
 use crate::terminal::Terminal;
 use lab::Machine;
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use support::snapshot::{Load, Save};
 
 /// See the module's page.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Save, Load)]
 #[serde(transparent)]
 pub(crate) struct Terminals {
     map: LiteMap<Machine, Terminal>,

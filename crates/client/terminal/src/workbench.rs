@@ -20,8 +20,8 @@ use host::machine;
 use host::units::Units;
 use lab::{CallId, Fault, FaultError, HttpReply, Lab, LabConfig, Machine, Origin, RequestId, View};
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
+use support::snapshot::{Load, Save};
 
 /// Terminals beside a machine's first one are counted in steps of this.
 pub(crate) const BESIDE: u32 = 1 << 16;
@@ -35,7 +35,7 @@ pub(crate) const fn is_unattended(terminal: Machine) -> bool {
 }
 
 /// The lab, its terminals and what was done in them. A value: clone, compare, save it.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Workbench {
     #[serde(with = "support::scope")]
     pub(crate) lab: Lab,

@@ -6,9 +6,11 @@
 //!
 //! **Invariant:** nothing here depends on where it runs.
 
-use api::SECOND_US;
-use lab::{Fault, LabConfig};
+use api::{SECOND_US, Timestamp};
+use lab::{Fault, Lab, LabConfig, Machine};
 use terminal::{Workbench, WorkbenchInput};
+
+use crate::selftest;
 
 /// What is done, in order.
 const HISTORY: [Act; 11] = [
@@ -69,7 +71,7 @@ fn digests_with(seeds: u64) -> String {
     let line = |checkpoint: Checkpoint| {
         format!("{:016x} {:?} {}\n", checkpoint.digest, checkpoint.exits, checkpoint.act)
     };
-    let seed = |seed| format!("{:016x} seed {seed}\n", crate::selftest::digest(seed));
+    let seed = |seed| format!("{:016x} seed {seed}\n", failover_digest(seed));
     run().into_iter().map(line).chain((1..=seeds).map(seed)).collect()
 }
 
@@ -132,4 +134,18 @@ mod tests {
     fn a_second_run_is_the_same() {
         assert_eq!(digests_with(10), digests_with(10));
     }
+}
+
+/// A swarm, a service, a dead leader, a new one: the digest of it all.
+fn failover_digest(seed: u64) -> u64 {
+    let mut lab = selftest::swarm(seed, 3);
+    selftest::create(&mut lab, Machine(0), "web", 6);
+    let pass = |lab: &mut Lab, s: u64| lab.run_until(Timestamp(lab.now().0 + s * SECOND_US));
+    pass(&mut lab, 20);
+    // a machine that is on can be switched off and on again
+    let _ = lab.fault(&Fault::PowerOff("node1".into()));
+    pass(&mut lab, 60);
+    let _ = lab.fault(&Fault::PowerOn("node1".into()));
+    pass(&mut lab, 30);
+    lab.digest()
 }

@@ -4,7 +4,9 @@
 pub mod audit;
 pub mod bench;
 pub mod cases;
-pub mod history;
+support::if_snapshot! {
+    pub mod history;
+}
 pub mod seeded;
 pub mod selftest;
 pub mod workload;

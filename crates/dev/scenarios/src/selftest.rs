@@ -1,10 +1,10 @@
-//! One run of a lab from a seed, to compare platforms by its digest.
+//! Forms a swarm and creates services through the API, without a terminal.
 
 use api::{
     ClusterSpec, Request, Response, SECOND_US, ServiceMode, ServiceSpec, SwarmInit, SwarmJoin,
     Timestamp,
 };
-use lab::{Answer, CallId, Fault, Lab, LabConfig, Machine};
+use lab::{Answer, CallId, Lab, LabConfig, Machine};
 
 const MACHINES: [&str; 5] = ["node1", "node2", "node3", "node4", "node5"];
 
@@ -75,19 +75,4 @@ pub fn create(lab: &mut Lab, machine: Machine, name: &str, replicas: u64) -> Opt
     spec.mode = ServiceMode::Replicated { replicas };
     let create = Request::ServiceCreate { spec: Box::new(spec), query_registry: true };
     ask(lab, machine, create)
-}
-
-/// A swarm, a service, a dead leader, a new one: the digest of it all.
-#[must_use]
-pub fn digest(seed: u64) -> u64 {
-    let mut lab = swarm(seed, 3);
-    create(&mut lab, Machine(0), "web", 6);
-    let pass = |lab: &mut Lab, s: u64| lab.run_until(Timestamp(lab.now().0 + s * SECOND_US));
-    pass(&mut lab, 20);
-    // a machine that is on can be switched off and on again
-    let _ = lab.fault(&Fault::PowerOff("node1".into()));
-    pass(&mut lab, 60);
-    let _ = lab.fault(&Fault::PowerOn("node1".into()));
-    pass(&mut lab, 30);
-    lab.digest()
 }

@@ -125,11 +125,13 @@ impl Lab {
         }
     }
 
-    /// After a load: all of the view but its revision and what is only remembered.
-    pub(crate) fn restore_view(&mut self) {
-        let revision = self.view.revision;
-        self.refresh_view();
-        self.view.revision = revision;
+    support::if_snapshot! {
+        /// After a load: all of the view but its revision and what is only remembered.
+        pub(crate) fn restore_view(&mut self) {
+            let revision = self.view.revision;
+            self.refresh_view();
+            self.view.revision = revision;
+        }
     }
 
     /// Whether the view is what the world looks like now: for tests of the model.

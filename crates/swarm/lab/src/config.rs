@@ -2,7 +2,7 @@
 
 use api::{Legacy, Quirk, Release};
 use node::{Machine, MachineConfig, Node};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Most machines in a person's lab, also where a link, a file or an address asks for more.
 pub const MAX_MACHINES: u32 = 50;
@@ -19,7 +19,7 @@ pub fn machine_names(managers: u32, machines: u32) -> Vec<String> {
 }
 
 /// A lab to set up.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct LabConfig {
     /// Everything drawn at random follows from it.
     pub seed: u64,

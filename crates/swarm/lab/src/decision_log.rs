@@ -2,11 +2,11 @@
 
 use crate::{Fault, Machine};
 use node::Note;
-use serde::{Deserialize, Serialize};
 use std::fmt;
+use support::snapshot::{Load, Save};
 
 /// One line of the trace.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct TraceLine {
     /// The machine that decided.
     pub machine: Option<Machine>,
@@ -15,7 +15,7 @@ pub struct TraceLine {
 }
 
 /// What happened.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum TraceEvent {
     /// A node decided or did something.
     Node(Note),

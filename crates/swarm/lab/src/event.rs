@@ -6,10 +6,10 @@ use engine::FetchReply;
 use node::Alarm;
 use node::wire::{Broken, Wire};
 use os::NetAnswer;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Something due at an instant.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Event {
     /// A message arrives.
     Wire { from: Machine, to: Machine, sent: Timestamp, wire: Wire },

@@ -15,9 +15,9 @@ use engine::registry::{Pulls, Reference};
 use litemap::LiteMap;
 use node::{Node, SwarmNode};
 use os::FileTree;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use sim::{Net, Queue, Streams, Ticket, Time, Trace};
 use std::collections::{BTreeMap, BTreeSet};
+use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// The [`support::effort`] of one event.
@@ -27,7 +27,7 @@ const EVENT_EFFORT: u64 = 3;
 const TRACE_LINES: u32 = 4_000;
 
 /// The world. See the crate's page.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(remote = "Self")]
 pub struct Lab {
     pub(crate) config: LabConfig,
@@ -66,7 +66,7 @@ pub struct Lab {
     pub(crate) answers: Vec<(CallId, Answer)>,
     pub(crate) replies: Vec<(RequestId, HttpReply)>,
     /// The view follows from the other fields: a save holds only its revision.
-    #[serde(with = "revision")]
+    #[serde(with = "crate::snapshot::revision")]
     pub(crate) view: View,
     /// What was seen of the swarm while one of its managers ran; only while none does. It stays
     /// on the map until there is something newer.
@@ -82,40 +82,6 @@ pub struct Lab {
     /// States of nodes that files stand for, by the number in them.
     #[serde(with = "support::entries")]
     pub(crate) swarm_states: BTreeMap<u64, Rc<SwarmNode>>,
-}
-
-// `remote = "Self"` gives the derived halves as functions: a loaded lab makes its view itself.
-impl Serialize for Lab {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        Self::serialize(self, serializer)
-    }
-}
-
-impl<'de> Deserialize<'de> for Lab {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let mut lab = Self::deserialize(deserializer)?;
-        lab.index_addresses();
-        lab.restore_view();
-        Ok(lab)
-    }
-}
-
-/// The form of a view in a save.
-mod revision {
-    use crate::View;
-    use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
-    pub(super) fn serialize<S: Serializer>(view: &View, serializer: S) -> Result<S::Ok, S::Error> {
-        view.revision.serialize(serializer)
-    }
-
-    pub(super) fn deserialize<'de, D>(deserializer: D) -> Result<View, D::Error>
-    where
-        D: Deserializer<'de>,
-    {
-        let revision = u64::deserialize(deserializer)?;
-        Ok(View { revision, ..View::default() })
-    }
 }
 
 impl Lab {
@@ -243,7 +209,7 @@ impl Lab {
         self.by_address.get(ip).copied()
     }
 
-    fn index_addresses(&mut self) {
+    pub(crate) fn index_addresses(&mut self) {
         for (machine, config) in (0..).map(Machine).zip(&self.config.machines) {
             let more = config.extra_ips.iter().map(|(_, ip)| ip);
             for ip in std::iter::once(&config.ip).chain(more) {
@@ -436,18 +402,6 @@ impl Lab {
 
     pub(crate) fn note(&mut self, machine: Option<Machine>, what: TraceEvent) {
         Rc::make_mut(&mut self.trace).push(Time(self.now.0), TraceLine { machine, what });
-    }
-
-    /// A number that two equal runs have in common, on every platform: clock, trace and the
-    /// stores of all managers.
-    #[must_use]
-    pub fn digest(&self) -> u64 {
-        let stores: Vec<u64> = self
-            .all()
-            .filter_map(|machine| self.at(machine)?.manager())
-            .map(|manager| manager.store.digest())
-            .collect();
-        sim::digest(&(self.now, self.trace.digest(), self.trace.position(), stores))
     }
 
     /// A machine's volumes, by name.

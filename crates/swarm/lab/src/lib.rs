@@ -47,6 +47,9 @@ mod registries;
 mod request;
 pub mod request_trace;
 mod settling;
+support::if_snapshot! {
+    mod snapshot;
+}
 mod steer;
 mod step;
 mod swarms;

@@ -5,10 +5,10 @@
 
 use api::Protocol;
 use os::net::Range;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The state of a machine's `ufw`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Ufw {
     /// It was enabled.
     pub is_active: bool,
@@ -19,7 +19,7 @@ pub struct Ufw {
 }
 
 /// A rule for what comes in.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct UfwRule {
     /// What it does.
     pub action: UfwAction,
@@ -36,7 +36,7 @@ pub struct UfwRule {
 }
 
 /// What a rule does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum UfwAction {
     /// Lets it in.
     Allow,
@@ -49,7 +49,7 @@ pub enum UfwAction {
 }
 
 /// What a firewall does with the first packet of a connection.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
 pub enum Verdict {
     /// It passes.
     Accept,

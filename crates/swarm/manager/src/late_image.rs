@@ -6,11 +6,11 @@ use crate::orchestrator::loops::Loops;
 use crate::scheduler::Scheduler;
 use crate::store::Draft;
 use api::{Platform, Service, TaskState};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// An image that no node could pull until now.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct LateImage {
     name: String,
     resolved: String,

@@ -1,10 +1,10 @@
 //! The members of raft as the leader knows them, and which of them answer.
 
 use api::{NodeId, Timestamp};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// A member of raft as the leader sees it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Member {
     /// Its id in raft.
     pub raft_id: u64,
@@ -19,7 +19,7 @@ pub struct Member {
 }
 
 /// All members of raft.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Members {
     /// The own id in raft.
     pub me: u64,
@@ -67,7 +67,7 @@ impl Members {
 }
 
 /// A request of the leader to raft.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum RaftRequest {
     /// Take a node in; whoever does it answers the joiner's call.
     AddMember {

@@ -1,9 +1,10 @@
 //! How a machine is set up.
 
 use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// One machine to set up.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct MachineConfig {
     /// Host name.
     pub name: String,

@@ -10,9 +10,9 @@ use api::{ClusterId, ContainerId, LocalNodeState, NodeId, Request, Timestamp};
 use engine::{Engine, FetchReply, MachineFacts};
 use litemap::LiteMap;
 use os::{FileTree, HttpRequest, NetAnswer};
-use serde::{Deserialize, Serialize};
 use sim::Streams;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// The most rounds that [`Node::drain`] may take at one instant; more are a bug.
 const MAX_ROUNDS: u32 = 10_000;
@@ -20,7 +20,7 @@ const MAX_ROUNDS: u32 = 10_000;
 const STOPPING_US: u64 = 100_000;
 
 /// One machine with its daemon.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Node {
     pub(crate) machine: Machine,
     pub(crate) config: MachineConfig,

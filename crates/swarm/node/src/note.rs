@@ -1,11 +1,11 @@
 //! What a node decided and did, typed, for transcripts, the picture and "why?".
 
 use api::{ApiError, NodeRole, Timestamp};
-use serde::{Deserialize, Serialize};
 use std::fmt;
+use support::snapshot::{Load, Save};
 
 /// One decision or deed.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum Note {
     /// A loop of the leader decided.
     Manager(manager::Trace),

@@ -8,11 +8,11 @@ use api::{Availability, LocalNodeState, NodeDescription, NodeId, NodeRole, Times
 use engine::Agent;
 use litemap::LiteMap;
 use manager::{Leader, Member, Members, Store};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use support::snapshot::{Load, Save};
 
 /// A machine's part in a swarm.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct SwarmNode {
     /// Its address as others reach it, with port.
     pub addr: String,
@@ -50,7 +50,7 @@ pub struct SwarmNode {
 }
 
 /// An unlock whose node is not ready yet.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Unlocking {
     pub(crate) call: CallId,
     /// The requests that wait for its end.
@@ -58,7 +58,7 @@ pub(crate) struct Unlocking {
 }
 
 /// Why a node stays stopped until its daemon starts again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) enum Stopped {
     /// `--force-new-cluster` stopped it, and was then refused.
     ByInit,
@@ -69,7 +69,7 @@ pub(crate) enum Stopped {
 }
 
 /// How a machine is coming into a swarm.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Entering {
     /// The client's call, while the client waits.
     pub(crate) call: Option<CallId>,
@@ -83,7 +83,7 @@ pub(crate) struct Entering {
 }
 
 /// The manager part of a node.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Manager {
     /// Its member of raft; absent before the node was let in, and while it is locked.
     pub raft: Option<Raft>,
@@ -123,7 +123,7 @@ pub struct Manager {
 }
 
 /// A manager's connection to another member.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Peer {
     /// The address at which it was last reached, kept so that a removed member can still be told.
     pub addr: String,
@@ -141,7 +141,7 @@ pub struct Peer {
 }
 
 /// One change of membership under way.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct ConfWork {
     pub(crate) change: raft::ConfChange,
     /// The call to answer when the change is in force.

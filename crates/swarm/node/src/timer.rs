@@ -3,10 +3,10 @@
 use crate::Machine;
 use crate::wire::Rpc;
 use api::Timestamp;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// A timer of a node, named by what is to be done when it rings.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum Alarm {
     /// Raft's clock ticks.
     Tick,
@@ -25,7 +25,7 @@ pub enum Alarm {
 }
 
 /// A timer of joining, leaving, certificates or raft's connections.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum SwarmStep {
     /// Ask (again) for a certificate.
     Certificate,

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
 
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 use crate::{Entry, Id, Index, Log, Payload, Term};
 
 /// A change of membership; one is in force before the next may be proposed.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum ConfChange {
     /// Lets a member in.
     Add {
@@ -32,7 +32,7 @@ pub enum ConfChange {
 }
 
 /// The members, and those that may never come back.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Membership {
     /// Address of each member.
     pub members: BTreeMap<Id, String>,
@@ -71,7 +71,7 @@ impl Membership {
 }
 
 /// The state of the application at an index, in place of the log up to there.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Snapshot<S> {
     /// The last entry it contains.
     pub index: Index,
@@ -85,10 +85,10 @@ pub struct Snapshot<S> {
 
 /// The part of a member that survives a power cut. Every change is on it before [`crate::Effects`]
 /// speak of it.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(bound(
-    serialize = "C: Serialize + 'static, S: Serialize + 'static",
-    deserialize = "C: Deserialize<'de> + 'static, S: Deserialize<'de> + 'static"
+    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
+    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
 ))]
 pub struct Disk<C, S> {
     /// The member that owns this disk.

@@ -7,17 +7,17 @@
 use std::collections::VecDeque;
 use support::Rc;
 
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 use crate::{ConfChange, Index, Term};
 
 const CHUNK: Index = 128;
 
 /// One entry of the log.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(bound(
-    serialize = "C: Serialize + 'static",
-    deserialize = "C: Deserialize<'de> + 'static"
+    serialize = "C: serde::Serialize + 'static",
+    deserialize = "C: serde::Deserialize<'de> + 'static"
 ))]
 pub struct Entry<C> {
     /// Term of the leader that made it.
@@ -29,10 +29,10 @@ pub struct Entry<C> {
 }
 
 /// The content of an entry.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(bound(
-    serialize = "C: Serialize + 'static",
-    deserialize = "C: Deserialize<'de> + 'static"
+    serialize = "C: serde::Serialize + 'static",
+    deserialize = "C: serde::Deserialize<'de> + 'static"
 ))]
 pub enum Payload<C> {
     /// Nothing: a new leader's first entry.
@@ -44,10 +44,10 @@ pub enum Payload<C> {
 }
 
 /// The entries after a point up to which they have been compacted away.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(bound(
-    serialize = "C: Serialize + 'static",
-    deserialize = "C: Deserialize<'de> + 'static"
+    serialize = "C: serde::Serialize + 'static",
+    deserialize = "C: serde::Deserialize<'de> + 'static"
 ))]
 pub struct Log<C> {
     base: Index,

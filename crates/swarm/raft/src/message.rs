@@ -2,15 +2,15 @@
 
 use support::Rc;
 
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 use crate::{Entry, Index, Snapshot, Term};
 
 /// One message. Sender and receiver are on the envelope, which the network owns.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(bound(
-    serialize = "C: Serialize + 'static, S: Serialize + 'static",
-    deserialize = "C: Deserialize<'de> + 'static, S: Deserialize<'de> + 'static"
+    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
+    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
 ))]
 pub struct Message<C, S> {
     /// The sender's term (of a vote granted: the term it is for).
@@ -20,10 +20,10 @@ pub struct Message<C, S> {
 }
 
 /// The content of a message. Names are etcd's, spelt whole.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(bound(
-    serialize = "C: Serialize + 'static, S: Serialize + 'static",
-    deserialize = "C: Deserialize<'de> + 'static, S: Deserialize<'de> + 'static"
+    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
+    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
 ))]
 pub enum Body<C, S> {
     /// The leader's entries after `index`.
@@ -72,7 +72,7 @@ pub enum Body<C, S> {
 }
 
 /// Where a follower that rejects an append suggests to go on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub struct Reject {
     /// The last index that may match.
     pub hint: Index,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use support::Rc;
 
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 use crate::quorum::{VoteResult, vote_result};
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
 pub type Draw<'a> = dyn FnMut(u32) -> u32 + 'a;
 
 /// SwarmKit's settings; [`Config::default`] has their values.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub struct Config {
     /// Ticks without a leader before a follower campaigns: this many, and up to as many
     /// less one on top, drawn at random. Also the length of the leader's lease and of a
@@ -48,7 +48,7 @@ impl Default for Config {
 }
 
 /// A member's role in the current term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Role {
     /// Follows a leader, or waits for one.
     Follower,
@@ -59,10 +59,10 @@ pub enum Role {
 }
 
 /// One member of a raft group. `C` is a command, `S` the application's state in snapshots.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[serde(bound(
-    serialize = "C: Serialize + 'static, S: Serialize + 'static",
-    deserialize = "C: Deserialize<'de> + 'static, S: Deserialize<'de> + 'static"
+    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
+    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
 ))]
 pub struct Raft<C, S> {
     pub(crate) config: Config,

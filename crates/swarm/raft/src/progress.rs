@@ -2,12 +2,12 @@
 
 use std::collections::VecDeque;
 
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 use crate::Index;
 
 /// How entries are sent to a member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum ProgressState {
     /// One message at a time, until an answer shows where the logs meet.
     Probe,
@@ -18,7 +18,7 @@ pub enum ProgressState {
 }
 
 /// The leader's belief about one member's log.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Progress {
     /// Last index known to be in its log.
     pub matched: Index,

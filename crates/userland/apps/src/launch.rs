@@ -4,8 +4,8 @@ use super::program::{first_word, mark};
 use super::small::Small;
 use super::{App, Kind, StartContext, data, distribution, lang, packages, shell, web};
 use os::files::{Dir, Entry, FileTree, Node, Stat, absolute};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Folders of programs. Distributions differ in which one holds what, so each stands for all.
 const FOLDERS: [&str; 5] = ["/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
@@ -17,7 +17,7 @@ const INTERPRETERS: u32 = 4;
 const HEAD: usize = 64 * 1024;
 
 /// Why a program could not be started (runc's words).
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum LaunchError {
     /// `exec: "x": executable file not found in $PATH`
     NotFound(String),

@@ -12,8 +12,8 @@ use crate::routing::Routing;
 use api::Timestamp;
 use litemap::LiteMap;
 use os::FileTree;
-use serde::{Deserialize, Serialize};
 use sh::Ticket;
+use support::snapshot::{Load, Save};
 
 /// Tools that an image has only with a file of their name, or by its [`sh::Base`].
 const OPTIONAL: &[&str] = &[
@@ -84,7 +84,7 @@ fn dash_has_pipefail(files: &FileTree) -> bool {
 }
 
 /// A running shell with its children.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Run {
     shell: sh::Shell,
     /// The file of `sh FILE`, if it cannot be read.
@@ -101,7 +101,7 @@ pub(super) struct Run {
 }
 
 /// The owner of a timer or question.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
 enum Who {
     /// The shell's own, by its ticket.
     Own(Ticket),

@@ -28,6 +28,7 @@ pub use room::{Dir, MAX, Weight};
 use api::{Complaint, Timestamp};
 use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,7 +55,7 @@ pub struct Entry {
 }
 
 /// The answer of `stat`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub struct Stat {
     /// A directory.
     pub dir: bool,

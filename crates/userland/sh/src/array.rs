@@ -10,6 +10,7 @@ use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
+use support::snapshot::{Load, Save};
 
 /// The longest value, and the most that an array holds: a loop that doubles one comes to an end.
 pub(crate) const LONGEST: usize = 1 << 20;
@@ -43,7 +44,7 @@ impl fmt::Display for Key {
 }
 
 /// The elements of a variable.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Array {
     /// `declare -A`
     pub(crate) associative: bool,
@@ -106,7 +107,7 @@ fn weight(key: &Key, value: &str) -> u64 {
 }
 
 /// An assignment with its words expanded.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Assignment {
     pub(crate) name: String,
     pub(crate) append: bool,
@@ -115,7 +116,7 @@ pub(crate) struct Assignment {
 }
 
 /// One value of an assignment.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Element {
     pub(crate) subscript: Option<String>,
     pub(crate) text: String,

@@ -6,6 +6,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a key without a meaning here does nothing")]
 
 use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// A key as the page or a native terminal names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -68,7 +69,7 @@ impl LineEdit {
 }
 
 /// The effect of a key.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Edited {
     /// Nothing to draw.
     Nothing,
@@ -87,7 +88,7 @@ pub enum Edited {
 }
 
 /// A line being typed, and the lines before it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Editor {
     line: Vec<char>,
     cursor: u32,
@@ -103,7 +104,7 @@ pub struct Editor {
 }
 
 /// Ctrl+R under way.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 struct Search {
     query: String,
     /// Found in this line of the history.

@@ -4,12 +4,12 @@ use super::array::{Array, OVERHEAD, bytes_of};
 use super::syntax::Command;
 use api::Timestamp;
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Which shell it is: its name, its error texts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
 pub enum Kind {
     /// A machine's login shell.
     #[default]
@@ -29,7 +29,7 @@ impl Kind {
 }
 
 /// A variable.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Var {
     /// Empty for an array.
     pub(crate) value: String,
@@ -41,7 +41,7 @@ pub(crate) struct Var {
 }
 
 /// A script, a sourced file or a function under way.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Call {
     pub(crate) function: Option<String>,
     /// The file in which its text stands.
@@ -49,7 +49,7 @@ pub(crate) struct Call {
 }
 
 /// The part of a shell that a subshell copies.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Env {
     pub(crate) kind: Kind,
     pub(crate) vars: LiteMap<String, Var>,

@@ -11,9 +11,9 @@ use super::array::{OVERHEAD, no_memory};
 use super::env::Env;
 use super::syntax::{List, ParamOp, Part, Word};
 use api::Complaint;
-use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// A character and whether it was quoted: quoted ones are no pattern and do not split.
 type Glyph = (char, bool);
@@ -67,7 +67,7 @@ impl Field {
 }
 
 /// Commands that run before a word is expanded.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Substitution {
     pub(crate) list: Rc<List>,
     /// `<( )`: the word gets the name of a file that holds their output.

@@ -1,13 +1,13 @@
 //! A queue of bytes, bounded between two programs.
 
 use os::Content;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Linux's pipe size.
 pub(crate) const CAPACITY: usize = 65_536;
 
 /// Bytes written and not yet read.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Pipe {
     bytes: Content,
     /// Bytes at the front that are read already: a loop takes line after line.
@@ -82,12 +82,5 @@ impl Pipe {
             None if all && !self.is_empty() => Some(self.read()),
             None => None,
         }
-    }
-
-    /// Puts back what a reader did not want.
-    pub(crate) fn unread(&mut self, bytes: Vec<u8>) {
-        let rest = self.read();
-        self.bytes = bytes.into();
-        self.bytes.extend(&rest);
     }
 }

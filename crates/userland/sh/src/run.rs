@@ -174,10 +174,6 @@ impl Shell {
                         }
                     }
                 }
-                Flow::Unread { rest, then } => {
-                    self.unread(&run.fds[0], rest);
-                    run.next = Next::Flow(*then);
-                }
                 Flow::Exit(status) => {
                     self.finish(thread, *run, status);
                     return;
@@ -324,18 +320,6 @@ impl Shell {
             None
         } else {
             Some(pipe.read())
-        }
-    }
-
-    fn unread(&mut self, fd: &Fd, bytes: Vec<u8>) {
-        match fd {
-            Fd::Stdin => self.stdin.unread(bytes),
-            Fd::PipeIn(id) => {
-                if let Some(pipe) = self.pipes.get_mut(id) {
-                    pipe.unread(bytes);
-                }
-            }
-            Fd::Stdout | Fd::Stderr | Fd::PipeOut(_) | Fd::File(_) | Fd::Null => {}
         }
     }
 

@@ -18,11 +18,11 @@ use crate::{Base, Terminals};
 use api::Timestamp;
 use litemap::LiteMap;
 use os::{Errno, FileAnswer};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// One shell with everything it runs.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Shell {
     pub(crate) options: Options,
     /// The real system whose programs its host answers for.

@@ -1,13 +1,13 @@
 //! What a shell line means: the tree that [`super::parse`] builds and frames walk.
 
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Commands in order.
 pub type List = Vec<Item>;
 
 /// One entry of a list: pipelines joined by `&&` and `||`, ended by `;`, `&` or a line's end.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Item {
     /// The pipelines, each with what stands before it.
     pub pipelines: Vec<(Connector, Pipeline)>,
@@ -20,7 +20,7 @@ pub struct Item {
 }
 
 /// When a pipeline of an item runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Connector {
     /// The first one.
     Always,
@@ -31,7 +31,7 @@ pub enum Connector {
 }
 
 /// Commands whose output is the next one's input.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Pipeline {
     /// `!` before it.
     pub negate: bool,
@@ -42,7 +42,7 @@ pub struct Pipeline {
 }
 
 /// A command of a pipeline.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Command {
     /// Words.
     Simple(Simple),
@@ -63,7 +63,7 @@ pub enum Command {
 }
 
 /// Assignments, words and redirections.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Simple {
     /// `NAME=value` before the first word.
     pub assigns: Vec<Assign>,
@@ -76,7 +76,7 @@ pub struct Simple {
 }
 
 /// `a=x`, `a+=x`, `a[i]=x` or `a=(x y)`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Assign {
     /// The variable.
     pub name: String,
@@ -98,7 +98,7 @@ impl Simple {
 }
 
 /// Commands made of commands.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Compound {
     Group(Rc<List>),
     Subshell(Rc<List>),
@@ -129,7 +129,7 @@ pub enum Compound {
 }
 
 /// Where a stream of a command goes or comes from.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Redirect {
     /// 0, 1 or 2; `None`: both outputs (`&>`).
     pub fd: Option<u8>,
@@ -154,7 +154,7 @@ impl Redirect {
 }
 
 /// Kinds of redirection.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum RedirectKind {
     /// `<`
     Read,
@@ -169,11 +169,11 @@ pub enum RedirectKind {
 }
 
 /// A word as written: expansion turns it into any number of fields.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Word(pub Vec<Part>);
 
 /// A piece of a word.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Part {
     /// Unquoted text.
     Text(String),
@@ -216,7 +216,7 @@ pub enum Part {
 }
 
 /// What stands behind `$`, or between `${` and `}`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Param {
     /// Name, number or one of `? $ ! # @ * -`.
     pub name: String,
@@ -229,7 +229,7 @@ pub struct Param {
 }
 
 /// Which matches `${NAME/pattern/text}` replaces.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Matches {
     /// `/`
     First,
@@ -242,7 +242,7 @@ pub enum Matches {
 }
 
 /// The operations of `${…}`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum ParamOp {
     /// `$NAME`
     Plain,

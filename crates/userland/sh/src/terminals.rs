@@ -3,10 +3,10 @@
 use crate::shell::{Options, Shell};
 use crate::step::Exec;
 use crate::thread::{Fd, Fds};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// For each standard descriptor, whether it is a terminal.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Terminals {
     pub(crate) stdin: bool,
     stdout: bool,

@@ -9,11 +9,11 @@ use crate::process::Step;
 use crate::sub::Io;
 use api::Timestamp;
 use compose::project::Program::{Plugin, Standalone};
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Row {
     label: String,
     status: String,
@@ -26,7 +26,7 @@ struct Row {
 }
 
 /// A layer of a pull or a push, which 5.5 counts and shows in the row of its image.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Layer {
     id: String,
     /// The label of that row.
@@ -48,7 +48,7 @@ pub(super) const DONE: char = '✔';
 pub(super) const WARNED: char = '!';
 pub(super) const FAILED: char = '✘';
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Board {
     pub(super) voice: Voice,
     /// The plugin's heading. Without one, 5.5 prints a line for each event on a terminal too.

@@ -9,12 +9,12 @@ use crate::sub::{Io, answer_of};
 use api::{ContainerStatusWord as Status, Event, Item, LogOptions, Request, Response, Timestamp};
 use compose::project::Program::Standalone;
 use compose::value::python;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
+use support::snapshot::{Load, Save};
 
 /// One container's stream.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Tail {
     name: String,
     /// What stands before its lines.
@@ -26,13 +26,13 @@ struct Tail {
 }
 
 /// Which container ends an attached `up`.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Save, Load)]
 pub(super) enum Abort {
     FirstExit,
     FirstFailure,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Watch {
     voice: Voice,
     project: String,

@@ -12,9 +12,9 @@ use crate::sub::{Io, answer_of};
 use api::{
     ApiError, Filters, NodeId, NodeState, Request, Response, Service, Task, Timestamp, UpdateState,
 };
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Between two polls.
 const POLL_MS: u64 = 200;
@@ -22,7 +22,7 @@ const POLL_MS: u64 = 200;
 const ASKED_MS: u64 = 3;
 
 /// One line of the display.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Line {
     pub(crate) id: String,
     pub(crate) action: String,
@@ -54,7 +54,7 @@ impl Line {
 }
 
 /// The state that the display waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 enum Phase {
     Service(Call),
     Tasks(Call),
@@ -63,7 +63,7 @@ enum Phase {
 }
 
 /// A wait for convergence.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Converge {
     service: String,
     quiet: bool,

@@ -10,8 +10,8 @@ use crate::process::{Call, Input};
 use crate::script::Got;
 use crate::sub::{Io, Sub, answer_of};
 use api::{Event, Item};
-use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use support::snapshot::{Load, Save};
 use template::types::Type;
 use template::types::engine::EVENT;
 
@@ -55,7 +55,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 }
 
 /// The stream of events under way.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Events {
     request: Request,
     format: String,

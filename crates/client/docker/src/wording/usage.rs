@@ -5,8 +5,8 @@ use crate::help::join;
 use crate::message::{Message, MessageKind};
 use crate::values::quote;
 use api::Release;
-use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
+use support::snapshot::{Load, Save};
 
 /// What `-h` gets before the help.
 pub(crate) fn short_help(release: Release) -> &'static str {
@@ -75,7 +75,7 @@ pub(crate) fn wants(args: Args, exactly: &str) -> String {
 }
 
 /// Why another machine's daemon was not reached.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Unreached {
     /// No machine has this name.
     UnknownName(String),

@@ -8,13 +8,13 @@ use lab::Machine;
 use os::date::Civil;
 use os::getopt::{Args, Opt};
 use os::options;
-use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
+use support::snapshot::{Load, Save};
 
 const OPTIONS: &[Opt] = options! { "--every": Value, "--ahead": Value };
 
 /// `madrugada` while it runs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Night {
     /// The jobs to come, each with the time at which it would be due.
     pub jobs: VecDeque<(Timestamp, Machine, Job)>,

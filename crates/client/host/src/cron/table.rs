@@ -1,11 +1,11 @@
 //! The lines of a crontab, as Debian's cron 3.0 reads them.
 
 use os::date::Civil;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
 /// A command with all that cron gives it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Job {
     pub user: String,
     pub command: String,

@@ -1,13 +1,13 @@
 //! The editors' own undo: Ctrl+Z takes a change back, and Ctrl+Shift+Z makes it again.
 
 use super::Nano;
-use serde::{Deserialize, Serialize};
 use sh::Key;
+use support::snapshot::{Load, Save};
 
 /// The most changes that can be taken back.
 const MAX: usize = 1000;
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(super) struct Changes {
     done: Vec<Change>,
     undone: Vec<Change>,
@@ -34,7 +34,7 @@ impl Changes {
 }
 
 /// Lines that were replaced, and where the cursor stood.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 struct Change {
     /// The number of lines before them and behind them, which stayed as they were.
     around: (u32, u32),

@@ -10,7 +10,8 @@ use crate::workspace::{Kind, Package, Workspace};
 
 /// Every package of ours, and all of ours it may name. A package missing here is an error.
 const OURS: &[(&str, &[&str])] = &[
-    ("support", &[]),
+    ("empty-derive", &[]),
+    ("support", &["empty-derive"]),
     ("test-support", &[]),
     ("server", &[]),
     ("locale", &[]),

@@ -10,8 +10,8 @@ use super::{Agent, session};
 use crate::engine::{Attachment, Engine};
 use api::dispatch::ToDispatcher;
 use api::{ApiError, ContainerId, NetworkId, TaskId, TaskState, Timestamp};
-use serde::{Deserialize, Serialize};
 use sim::Streams;
+use support::snapshot::{Load, Save};
 
 /// How long a container waits for its place (moby `swarmRequestTimeout`).
 const ATTACH_US: u64 = 20_000_000;
@@ -19,7 +19,7 @@ const ATTACH_US: u64 = 20_000_000;
 const AGAIN_US: u64 = 5_000_000;
 
 /// A container's wish for a place, and what became of it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(super) struct Attacher {
     container: ContainerId,
     /// The network's id or name, as the container names it.
@@ -28,7 +28,7 @@ pub(super) struct Attacher {
     phase: Phase,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 enum Phase {
     /// Waits for a session, or for the answer.
     Asking { sent: bool, until: Timestamp },

@@ -5,12 +5,12 @@ use super::{Agent, Purpose};
 use crate::engine::Engine;
 use api::dispatch::{LogLine, ToDispatcher};
 use api::{LogOptions, Request, TaskId, Timestamp};
-use serde::{Deserialize, Serialize};
 use sim::Streams;
 use std::collections::{BTreeMap, BTreeSet};
+use support::snapshot::{Load, Save};
 
 /// One subscription. In memory only.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(super) struct Subscription {
     tasks: BTreeSet<TaskId>,
     options: LogOptions,

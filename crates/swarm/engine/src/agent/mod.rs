@@ -44,14 +44,14 @@ use api::{
     Secret, SecretId, ServiceId, TaskId, TaskStatus, Timestamp,
 };
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use sim::Streams;
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// What gossip tells other nodes about a task on an overlay network (libnetwork's endpoint
 /// record): a service's task joined, left, or gets no new connections.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct EndpointRecord {
     pub network: NetworkId,
     /// Absent for a plain container.
@@ -78,7 +78,7 @@ pub struct EndpointRecord {
 }
 
 /// The agent of a machine that is a node of a swarm.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Agent {
     node: NodeId,
     description: NodeDescription,
@@ -114,7 +114,7 @@ pub struct Agent {
 }
 
 /// The purpose of a call to the engine.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 enum Purpose {
     /// A step of a task's controller.
     Task(TaskId),

@@ -7,11 +7,11 @@
 use super::worker::Worker;
 use api::{ContainerId, TaskId, Timestamp};
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
+use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Workers {
     all: LiteMap<TaskId, Worker>,
     /// A task that has gone stays here until the end of the poll, so that its end is gossiped.

@@ -2,10 +2,10 @@
 
 use super::Instruction;
 use super::instruction::quoted_words;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The lines between `<<NAME` and `NAME`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Document {
     pub(crate) name: String,
     /// Its name has no quotes, so variables are filled in.

@@ -64,9 +64,9 @@ use os::files::FileTree;
 #[cfg(test)]
 use os::net::HttpRequest;
 use os::net::NetRequest;
-use serde::{Deserialize, Serialize};
 use sim::{Streams, Use};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use support::snapshot::{Load, Save};
 
 /// Numbers of the agent's calls have this bit set; their answers go to the agent.
 pub const AGENT_CALLS: u64 = 1 << 63;
@@ -75,7 +75,7 @@ pub const AGENT_CALLS: u64 = 1 << 63;
 pub const PROGRAM_CALLS: u64 = 1 << 59;
 
 /// The engine's machine.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct MachineFacts {
     /// Host name.
     pub hostname: String,
@@ -90,7 +90,7 @@ pub struct MachineFacts {
 }
 
 /// An answer to a call.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum EngineAnswer {
     /// One piece of a stream; more follows.
     Item(Item),
@@ -99,7 +99,7 @@ pub enum EngineAnswer {
 }
 
 /// A program of a container that asks the network.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub struct Asker {
     /// Names the answer.
     pub ticket: u64,
@@ -110,7 +110,7 @@ pub struct Asker {
 }
 
 /// A wish of the engine that reaches beyond it.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum EngineEffect {
     /// Ask a registry; answered through [`Engine::handle_registry`].
     Fetch {
@@ -147,7 +147,7 @@ pub enum EngineEffect {
 }
 
 /// Names a program: a container's main one or one of an exec.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
 pub(crate) enum Key {
     /// The main program.
     Main(ContainerId),
@@ -156,7 +156,7 @@ pub(crate) enum Key {
 }
 
 /// A job that the engine does at a later time.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Job {
     /// The container exists from now on.
     Create(container::create::Create),
@@ -213,7 +213,7 @@ pub(crate) enum Job {
 }
 
 /// A machine's engine.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub struct Engine {
     facts: MachineFacts,
     files: FileTree,

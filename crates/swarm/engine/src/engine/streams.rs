@@ -5,10 +5,10 @@ use api::dispatch::LogLine;
 use api::{
     ApiError, ContainerId, Event, Filters, Item, LogOptions, Request, Response, Stats, Timestamp,
 };
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// An open call.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Stream {
     /// `docker logs -f`.
     Logs { container: ContainerId, options: LogOptions },

@@ -4,15 +4,15 @@ use super::pushed::Pushed;
 use super::{FetchReply, ImageData, Reference, hub};
 use api::Release;
 use apps::unknown::Behaviour;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Microseconds that a layer takes unless the world says otherwise.
 pub(crate) const LAYER_US: u64 = 900_000;
 
 /// Repositories by full path, each with its tags.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Catalog {
     repositories: BTreeMap<String, BTreeMap<String, Rc<ImageData>>>,
     /// Also what only `images.txt` names, as on the day of this release.

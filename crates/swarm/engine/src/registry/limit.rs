@@ -6,7 +6,7 @@
 
 use super::hub::limit;
 use api::{Release, Timestamp};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// An engine's wish for a manifest that it does not have.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub struct Download {
 }
 
 /// Whose pull it is.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 enum Puller {
     /// The number of a machine stands for its public address.
     Machine(u32),
@@ -26,7 +26,7 @@ enum Puller {
 }
 
 /// The pulls that still count.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Pulls(Vec<(Puller, Timestamp)>);
 
 impl Pulls {

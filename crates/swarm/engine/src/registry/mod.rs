@@ -22,11 +22,11 @@ pub use image::*;
 pub use limit::{Download, Pulls};
 
 use os::{HttpRequest, NetAnswer};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// An engine's question to a registry.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Question {
     /// An image of a public registry.
     Image(Reference),
@@ -44,7 +44,7 @@ pub enum Question {
 }
 
 /// A registry's answer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum FetchReply {
     /// The manifest; layers can be had at so many microseconds each.
     Found {

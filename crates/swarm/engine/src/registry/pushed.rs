@@ -8,12 +8,12 @@ use super::{Catalog, FetchReply, ImageData, Reference};
 use api::{Digest, Timestamp};
 use apps::distribution::{Api, Code, Route, Store, digest, refusal, repository, tag_list};
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// All that has been pushed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(super) struct Pushed {
     /// The storage of the public registries, each in a folder of its name.
     files: FileTree,

@@ -2,12 +2,12 @@
 //!
 //! SwarmKit: `manager/allocator/cnmallocator`; libnetwork `ipam`.
 
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
+use support::snapshot::{Load, Save};
 
 /// An IPv4 network.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
 pub(crate) struct Subnet {
     base: u32,
     len: u32,
@@ -70,7 +70,7 @@ pub(crate) fn free_subnet(pools: &[String], len: u32, used: &BTreeSet<Subnet>) -
 }
 
 /// Addresses of one subnet.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Pool {
     subnet: Subnet,
     /// Where addresses are taken from: the subnet or a range in it.

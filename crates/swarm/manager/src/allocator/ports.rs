@@ -3,14 +3,14 @@
 //! SwarmKit: `manager/allocator/cnmallocator/portallocator.go`.
 
 use api::{PortConfig, Protocol, PublishMode, Service};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use support::snapshot::{Load, Save};
 
 /// First and last dynamic port.
 const DYNAMIC: (u16, u16) = (30_000, 32_767);
 
 /// Ports in use on every node.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Ports {
     used: BTreeSet<(Protocol, u16)>,
     /// The last dynamic port given.

@@ -9,9 +9,9 @@ use api::{
     Config, ConfigId, Network, NetworkId, Node, Secret, SecretId, Task, TaskId, TaskState,
     Timestamp,
 };
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Pause after the last change.
 const BATCH_US: u64 = 100_000;
@@ -19,7 +19,7 @@ const BATCH_US: u64 = 100_000;
 const BATCH_LIMIT: u32 = 100;
 
 /// One session's set of assignments.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Sent {
     tasks: BTreeMap<TaskId, Rc<Task>>,
     secrets: BTreeMap<SecretId, BTreeSet<TaskId>>,

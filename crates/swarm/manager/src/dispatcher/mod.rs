@@ -27,10 +27,10 @@ use api::{
 };
 use assignments::Sent;
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use sim::Streams;
 use std::collections::BTreeMap;
 use support::Rc;
+use support::snapshot::{Load, Save};
 use writes::{orphan, write_node, write_task};
 
 /// Heartbeats that may be missed.
@@ -49,7 +49,7 @@ const BATCH_US: u64 = 100_000;
 const ORPHAN_US: u64 = 24 * 3600 * 1_000_000;
 
 /// Everything about agents that only this leader knows.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Dispatcher {
     started: Timestamp,
     nodes: LiteMap<NodeId, Registered>,
@@ -67,7 +67,7 @@ pub(crate) struct Dispatcher {
 }
 
 /// A node that this leader has seen, or expects.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Registered {
     session: Option<Session>,
     /// Without a heartbeat until then, it is down.
@@ -76,7 +76,7 @@ struct Registered {
     registered_at: Timestamp,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Session {
     id: SessionId,
     /// Heartbeats come this often.
@@ -89,7 +89,7 @@ struct Session {
 }
 
 /// A change of a node's status on its way to the store.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct NodeUpdate {
     state: NodeState,
     message: String,

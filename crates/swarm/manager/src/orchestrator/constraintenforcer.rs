@@ -13,11 +13,11 @@ use crate::scheduler::{constraint, nodeinfo};
 use crate::store::{Draft, StoreEvent};
 use crate::{Store, TaskLabel, Trace};
 use api::{Availability, Node, NodeId, Resources, Task, TaskId, TaskState};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use support::snapshot::{Load, Save};
 
 /// Nodes to look at.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct ConstraintEnforcer {
     dirty: BTreeSet<NodeId>,
 }

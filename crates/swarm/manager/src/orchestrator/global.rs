@@ -20,12 +20,12 @@ use crate::scheduler::constraint;
 use crate::store::{Draft, StoreEvent};
 use crate::{Source, Store};
 use api::{Availability, Node, NodeId, Object, Service, ServiceId, Task, TaskId, TaskState};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Forgotten when leadership is lost.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Global {
     services: BTreeSet<ServiceId>,
     deleted: BTreeSet<ServiceId>,

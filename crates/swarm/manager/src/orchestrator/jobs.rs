@@ -24,12 +24,12 @@ use api::{
     Availability, NodeId, NodeState, Object, Service, ServiceId, ServiceMode, Task, TaskId,
     TaskState,
 };
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Forgotten when leadership is lost.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Jobs {
     dirty: BTreeSet<ServiceId>,
     deleted: BTreeSet<ServiceId>,

@@ -7,11 +7,11 @@ use super::{
 use crate::Store;
 use crate::store::{Draft, StoreEvent};
 use api::{Service, ServiceId, TaskState, Timestamp};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Which of them run: all, but in tests of one alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub struct Enabled {
     pub orchestrators: bool,
     pub reaper: bool,
@@ -19,7 +19,7 @@ pub struct Enabled {
 }
 
 /// Orchestrators, restart supervisor, updater, reaper, enforcer.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Loops {
     enabled: Enabled,
     restart: Supervisor,

@@ -21,12 +21,12 @@ use super::{
 use crate::store::{Draft, StoreEvent};
 use crate::{Source, Store, Trace};
 use api::{NodeId, Object, Service, ServiceId, ServiceMode, Task, TaskId, TaskState};
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Forgotten when leadership is lost.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Replicated {
     dirty: BTreeSet<ServiceId>,
     deleted: BTreeSet<ServiceId>,

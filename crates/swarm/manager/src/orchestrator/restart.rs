@@ -18,21 +18,21 @@ use api::{
     ServiceMode, Task, TaskId, TaskState, Timestamp, Version, defaults,
 };
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
+use support::snapshot::{Load, Save};
 
 /// How long a replacement waits for the old task to stop.
 const OLD_TASK_TIMEOUT_US: u64 = 60_000_000;
 
 /// Waits and histories.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Supervisor {
     delays: LiteMap<TaskId, Delay>,
     history: LiteMap<(ServiceId, ReplicaKey), History>,
 }
 
 /// A task that may not run yet.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Delay {
     until: Timestamp,
     /// The task that has to stop first, and its node.
@@ -43,7 +43,7 @@ struct Delay {
 }
 
 /// Restarts of one place under one spec.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 struct History {
     spec_version: Version,
     total: u64,

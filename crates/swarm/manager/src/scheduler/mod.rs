@@ -37,12 +37,12 @@ use left::Left;
 use nodeinfo::{NodeInfo, VersionedService};
 use nodeset::Kept;
 pub(crate) use nodeset::NodeSet;
-use serde::{Deserialize, Serialize};
 use sim::Stream;
 use single::Best;
 use spread::{Spread, Tie};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Pause after a commit before the next pass.
 const DEBOUNCE_US: u64 = 50_000;
@@ -59,7 +59,7 @@ pub(crate) struct Waiting {
 }
 
 /// Queues and memory of failures.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Scheduler {
     unassigned: BTreeSet<TaskId>,
     preassigned: BTreeSet<TaskId>,

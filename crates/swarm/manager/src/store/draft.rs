@@ -7,14 +7,14 @@ use api::{
     Cluster, Config, ConfigId, Meta, Network, NetworkId, Node, NodeId, Object, ObjectId, Secret,
     SecretId, Service, ServiceId, StoreAction, Task, TaskId, Timestamp,
 };
-use serde::{Deserialize, Serialize};
 use sim::Streams;
 use std::collections::VecDeque;
 use std::ops::Deref;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Changes decided and not yet proposed, in order.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Queued {
     /// The changes.
     pub(crate) actions: VecDeque<StoreAction>,

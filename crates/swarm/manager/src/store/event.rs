@@ -1,11 +1,11 @@
 //! What a committed transaction did to one object.
 
 use api::{Node, Object, Task};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// One change of a committed transaction, in order.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub enum StoreEvent {
     /// A new object.
     Created(Object),

@@ -30,15 +30,15 @@ use api::{
 };
 use index::{Index, by_node, by_slot, is_spent};
 use journal::Journal;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// A table: objects by id, in id order.
 type Table<I, T> = Rc<BTreeMap<I, Rc<T>>>;
 
 /// All objects of the swarm, with the indexes that the loops need.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub struct Store {
     index: Version,
     applied_at: Timestamp,
@@ -283,17 +283,19 @@ impl Store {
         }
     }
 
-    /// Equal for replicas that hold the same objects, whatever entries without actions each
-    /// of them saw.
-    #[must_use]
-    pub fn digest(&self) -> u64 {
-        sim::digest(&(
-            &self.cluster,
-            &self.nodes,
-            &self.services,
-            &self.tasks,
-            &self.networks,
-            (&self.secrets, &self.configs),
-        ))
+    support::if_snapshot! {
+        /// Equal for replicas that hold the same objects, whatever entries without actions each
+        /// of them saw.
+        #[must_use]
+        pub fn digest(&self) -> u64 {
+            sim::digest(&(
+                &self.cluster,
+                &self.nodes,
+                &self.services,
+                &self.tasks,
+                &self.networks,
+                (&self.secrets, &self.configs),
+            ))
+        }
     }
 }

@@ -32,11 +32,11 @@ use api::{
     Task, Timestamp,
 };
 use engine::{EngineAnswer, EngineEffect};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Everything that a swarm call has learned so far.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Learned {
     pub(crate) nodes: Option<Vec<Rc<api::Node>>>,
     pub(crate) services: Option<Vec<Rc<Service>>>,
@@ -62,7 +62,7 @@ pub(crate) struct Learned {
 }
 
 /// A request for the swarm under way.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct SwarmCall {
     pub(crate) request: Request,
     pub(crate) learned: Learned,

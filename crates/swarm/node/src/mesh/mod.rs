@@ -25,15 +25,15 @@ use crate::Machine;
 use api::{NetworkId, NodeId, Protocol, ServiceId, TaskId, Timestamp};
 use engine::EndpointRecord;
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Derived;
+use support::snapshot::{Load, Save};
 
 /// The mark of a node's first ring (libnetwork `service_common.go`).
 const FIRST_MARK: u32 = 256;
 
 /// Another node, as gossip tells of it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Neighbour {
     /// Its id in the swarm.
     pub node: NodeId,
@@ -42,7 +42,7 @@ pub struct Neighbour {
 }
 
 /// A peer that does not answer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Silent {
     pub(crate) since: Timestamp,
     /// It was silent for too long, and its records were dropped.
@@ -51,7 +51,7 @@ pub(crate) struct Silent {
 }
 
 /// The endpoints of all nodes, as one node knows them.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub struct Mesh {
     /// Endpoint records by owner, task and network.
     pub records: LiteMap<(Machine, TaskId, NetworkId), EndpointRecord>,

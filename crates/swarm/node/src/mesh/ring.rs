@@ -1,10 +1,10 @@
 //! One IPVS service with the scheduler `rr`: a ring of destinations, newest first.
 
 use api::TaskId;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The ring of one service on one node.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Ring {
     /// The destinations, newest first.
     tasks: Vec<TaskId>,

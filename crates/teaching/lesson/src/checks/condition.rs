@@ -13,7 +13,7 @@ use rehearsal::Code;
 use serde::{Deserialize, Serialize};
 
 /// A `check` block.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Check {
     /// The step's id (`step ID`).
     pub id: String,
@@ -32,7 +32,7 @@ pub struct Check {
 }
 
 /// One assertion.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Line {
     /// Where it stands.
     pub place: Position,
@@ -89,7 +89,7 @@ impl Line {
 }
 
 /// How time counts for a line.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mode {
     /// Must hold from start to end.
     pub keep: bool,
@@ -102,7 +102,7 @@ pub struct Mode {
 }
 
 /// `during STRIKE TARGET [losing N]`
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct During {
     /// What happens.
     pub strike: Strike,
@@ -113,7 +113,7 @@ pub struct During {
 }
 
 /// `after (reboot MACHINE | "COMMAND" [on MACHINE])`
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum After {
     /// The machine is switched off for half a minute.
     Reboot(Value),
@@ -122,7 +122,7 @@ pub enum After {
 }
 
 /// What a copy of the lab goes through when the learner asks for it.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Drill {
     /// The message of the `ran` line, which is told until the learner asks.
     pub invitation: String,
@@ -131,7 +131,7 @@ pub struct Drill {
 }
 
 /// What a service can be put through.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strike {
     /// A service's tasks are replaced.
     Update,

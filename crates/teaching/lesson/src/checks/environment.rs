@@ -6,7 +6,6 @@ use lab::os::HttpRequest;
 use lab::os::tls::Hello;
 use lab::request_trace::Cause;
 use lab::{HttpOutcome, HttpReply, Lab, Origin, View};
-use serde::{Deserialize, Serialize};
 use terminal::{Workbench, WorkbenchInput};
 
 /// How long a copy of the lab is given to answer: longer than any connect time-out a lesson
@@ -96,7 +95,7 @@ impl<'a> Page<'a> {
 }
 
 /// The result of a web request.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply {
     /// An answer: its status and its body.
     Answer(u16, String),

@@ -20,14 +20,13 @@ use docker::MessageKind;
 use lab::MachineView;
 use litemap::LiteMap;
 use locale::Language;
-use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use support::Rc;
 use terminal::Finished;
 
 /// The object behind a variable, by id, with its fields as last seen.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Binding {
     pub(crate) kind: Kind,
     pub(crate) id: String,
@@ -49,7 +48,7 @@ impl Binding {
 }
 
 /// A command that ended during a step, with the role its machine had.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Done {
     pub(crate) finished: Finished,
     /// `manager`, `worker`, or empty outside a swarm.

@@ -4,7 +4,6 @@ use crate::checks::condition::Kind;
 use crate::checks::exposure::holds_secret;
 use api::Protocol;
 use lab::{Lab, SwarmView};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// Mounts that give a container the daemon's socket.
@@ -13,7 +12,7 @@ const SOCKETS: [&str; 5] = ["/var/run/docker.sock", "/run/docker.sock", "/var/ru
 const STRANGER: &str = "198.51.100.7";
 
 /// Something that is worse to be without.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Protection {
     Healthcheck,
     MemoryLimit,
@@ -30,7 +29,7 @@ pub(crate) enum Protection {
 }
 
 /// Something that is worse to have.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Opening {
     Port {
         published: u16,
@@ -41,21 +40,21 @@ pub(crate) enum Opening {
     Socket,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
     Dropped(Protection),
     Opened(Opening),
 }
 
 /// What got worse at the service, container, network or machine of this name.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Weakening {
     pub(crate) name: String,
     pub(crate) change: Change,
 }
 
 /// How safe one object is.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Safety {
     kind: Kind,
     name: String,

@@ -8,7 +8,6 @@ use api::NodeRole;
 use docker::MessageKind;
 use locale::{Language, say};
 use rehearsal::{Code, Plan, Rehearsal};
-use serde::{Deserialize, Serialize};
 use terminal::{Workbench, WorkbenchInput};
 
 /// The longest time that the command of a `try` may take.
@@ -17,7 +16,7 @@ const COMMAND_US: u64 = 20_000_000;
 const TICK_US: u64 = 100_000;
 
 /// What a trial has shown.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Tried {
     /// So many requests were lost, of so many.
     Lost(u32, u32),

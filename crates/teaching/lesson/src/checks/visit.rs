@@ -5,14 +5,13 @@ use crate::checks::environment::{Environment, Reply};
 use crate::checks::eval::{Scene, glob};
 use lab::request_trace::{Cause, RequestTrace, Scheme, Seen, Station};
 use lab::{Machine, RequestId};
-use serde::{Deserialize, Serialize};
 use terminal::{Finished, Workbench};
 
 /// The exit status of a `curl` whose connection was refused.
 const CURL_REFUSED: i32 = 7;
 
 /// A request that a learner has sent, and that has ended.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Sent {
     /// The machine whose port it called.
     entry: Option<String>,
@@ -27,7 +26,7 @@ pub(crate) struct Sent {
 }
 
 /// Tells which of a lab's watched requests have ended since it was last asked.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Requests {
     ended: Vec<RequestId>,
 }

@@ -12,13 +12,12 @@ use crate::format::lesson::FREE;
 use lesson_text::header::list;
 use lesson_text::lines::{At, Placed, lines, runs};
 use locale::say;
-use serde::{Deserialize, Serialize};
 
 /// A name with its drawn value.
 pub type Drawn = (String, String);
 
 /// One line below `draw:`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draw {
     /// The name that stands between braces in the text.
     pub name: String,
@@ -31,7 +30,7 @@ pub struct Draw {
 }
 
 /// The values of a draw.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Among {
     /// `[a, b]`. A word may hold earlier draws.
     Words(Vec<String>),

@@ -21,11 +21,10 @@ use api::Release;
 use lesson_text::header::Mode;
 use lesson_text::lines::FENCES;
 use locale::say;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// A whole lesson.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lesson {
     /// `id` of the front matter.
     pub id: String,
@@ -76,7 +75,7 @@ pub struct Lesson {
 }
 
 /// One step.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Step {
     /// The `##` heading.
     pub heading: String,

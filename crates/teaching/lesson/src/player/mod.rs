@@ -60,7 +60,7 @@ pub struct Message {
 }
 
 /// A lesson being played. A value: kept and undone with the workbench.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Player {
     judge: Judge,
     coach: Coach,

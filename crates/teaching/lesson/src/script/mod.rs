@@ -7,7 +7,6 @@ pub mod transcript;
 use crate::position::Position;
 use api::Timestamp;
 use lab::Fault;
-use serde::{Deserialize, Serialize};
 use terminal::{Workbench, WorkbenchInput};
 use transcript::{Action, Entry, Transcript, Verb};
 
@@ -44,7 +43,7 @@ const MAX_SECOND: u64 = 1_000;
 const CROWD: u64 = 1000;
 
 /// A transcript being played. A value.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Script {
     entries: Vec<Entry>,
     at: usize,
@@ -52,11 +51,10 @@ pub struct Script {
     /// The events that the transcript may still cost; see [`MAX`].
     left: u64,
     /// Those that the entry has cost so far.
-    #[serde(default)]
     spent: u64,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 enum Wait {
     /// Until the prompt of a terminal is back.
     Prompt { machine: String, until: Timestamp },

@@ -5,7 +5,6 @@ use super::{Next, Script, step};
 use crate::position::Position;
 use lab::{LabConfig, MAX_MACHINES, machine_names};
 use rehearsal::Plan;
-use serde::{Deserialize, Serialize};
 use terminal::{Workbench, WorkbenchInput};
 
 /// The most that a `setup` may cost, because a page waits for it.
@@ -15,14 +14,13 @@ const MAX_SETUP: u64 = 60_000;
 pub(crate) const REHEARSAL_SEED: u64 = 1;
 
 /// The machines of a lesson.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cluster {
     /// Machine names in order.
     pub machines: Vec<String>,
     /// How many of the first ones are managers; 0: no swarm at all.
     pub managers: u32,
     /// Each has one address, as a rented server has. Otherwise each has two.
-    #[serde(default)]
     pub are_servers: bool,
 }
 

@@ -13,8 +13,8 @@ use os::connection::Connection;
 use os::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use os::printed;
 use os::texts::Text;
-use serde::{Deserialize, Serialize};
 use sh::tty::TtyEvent;
+use support::snapshot::{Load, Save};
 
 /// Bytes of input that may wait for their turn.
 pub(super) const INPUT_LIMIT: usize = 4 << 20;
@@ -22,7 +22,7 @@ pub(super) const INPUT_LIMIT: usize = 4 << 20;
 /// A file may include itself.
 const INCLUDE_LIMIT: u32 = 200;
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Session {
     /// Options and login. They go to the server with each statement.
     pub(super) settings: Headers,

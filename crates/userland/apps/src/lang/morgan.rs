@@ -5,9 +5,9 @@ use super::running::Running;
 use crate::program::Cx;
 use crate::web::front::log_line;
 use os::net::{HttpRequest, HttpResponse};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(super) enum Format {
     Combined,
     Common,

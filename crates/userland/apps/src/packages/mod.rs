@@ -30,7 +30,7 @@ use os::FileTree;
 use os::getopt::Args;
 
 use crate::Printed;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 use table::{Family, Package};
 
 /// A program without a terminal waits so long for a pipe's first bytes, microseconds.
@@ -78,7 +78,7 @@ pub fn has_program(tree: &FileTree, name: &str) -> bool {
     super::launch::which(tree, name, &place).is_some()
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Packages {
     name: String,
     about: String,

@@ -2,10 +2,10 @@
 //!
 //! **Left out:** what the other capabilities allow.
 
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// A right that root has in a container, unless it is dropped.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Capability {
     /// Root may give a file to another user.
     Chown,

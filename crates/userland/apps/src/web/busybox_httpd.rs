@@ -10,9 +10,9 @@ use os::connection::KeepAlive;
 use os::getopt::Args;
 use os::net::{HttpRequest, HttpResponse, reason};
 use os::{FileTree, absolute, options};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct BusyBoxHttpd {
     /// `[IP:]PORT`, once it listens.
     address: String,

@@ -42,12 +42,12 @@ use crate::routing::Routing;
 use busybox_httpd::BusyBoxHttpd;
 use front::Front;
 use os::{FileTree, HttpRequest};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 use unknown::Unknown;
 
 /// A running web server.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) enum Web {
     Page(page::Page),
     Front(Rc<Front>),

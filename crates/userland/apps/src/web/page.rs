@@ -9,7 +9,7 @@ use crate::{Input, Reaction};
 use os::date::Civil;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse};
 use os::tls::Certificate;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Work for one page, microseconds.
 pub(super) const PAGE_US: u64 = 2_000;
@@ -30,7 +30,7 @@ const FLASK_WARNING: &str = "WARNING: This is a development server. Do not use i
 const TLS_PORTS: [u16; 3] = [443, 8443, 9443];
 
 /// How much of its image's program a server is.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Save, Load)]
 enum Part {
     /// The real program does no more.
     #[default]
@@ -41,7 +41,7 @@ enum Part {
     Unknown,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Page {
     ports: Vec<u16>,
     log: String,

@@ -8,8 +8,8 @@ use crate::program::{Cx, Program};
 use crate::{Input, Reaction, Step};
 use api::{ApiError, Filters, Node, NodeState, Request, Response, Task, TaskState};
 use os::net::{HttpRequest, HttpResponse};
-use serde::{Deserialize, Serialize};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 const SOCKET: &str = "/var/run/docker.sock";
 
@@ -20,7 +20,7 @@ const STYLE: &str = "\
     h2{margin:0;font-size:1rem}p{margin:.3rem 0;font-size:.8rem;overflow-wrap:anywhere}\
     .task{padding:.3rem;border:2px solid #4fd6c2}.up{color:#5be08f}.down{color:#ff9b91}";
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Visualizer {
     /// The line that a client gets which does not ask for HTML.
     plain: Page,
@@ -28,7 +28,7 @@ pub(crate) struct Visualizer {
 }
 
 /// A request that waits for the daemon: for the nodes first, and then for the tasks.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Waiting {
     question: u64,
     number: u64,

@@ -1,10 +1,10 @@
 //! The operating system's errors for files, with their texts.
 
-use serde::{Deserialize, Serialize};
 use std::fmt;
+use support::snapshot::{Load, Save};
 
 /// Why a file operation did not happen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Errno {
     /// Nothing of that name.
     NoEnt,

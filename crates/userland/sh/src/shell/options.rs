@@ -1,11 +1,11 @@
 //! How a shell is started: its settings, and the command line of `sh`.
 
 use crate::env::Kind;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use support::snapshot::{Load, Save};
 
 /// The purpose of a shell.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub enum Mode {
     /// A terminal's shell: its host edits lines and hands over whole ones ([`Input::Line`]).
     Lines,
@@ -30,7 +30,7 @@ pub enum Mode {
 }
 
 /// How a shell is started.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Options {
     /// Which shell.
     pub kind: Kind,

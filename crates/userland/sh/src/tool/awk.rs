@@ -15,12 +15,12 @@ use super::fuel::Fuel;
 use super::regex::Regex;
 use api::Complaint;
 use parse::Parser;
-use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 use value::{Number, ONE, Value, arithmetic, boolean};
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 enum Expr {
     Number(Number),
     Text(String),
@@ -45,7 +45,7 @@ enum Expr {
     Call(String, Vec<Expr>),
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 enum Statement {
     Print(Vec<Expr>),
     Printf(Vec<Expr>),
@@ -61,7 +61,7 @@ enum Statement {
     Continue,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 enum Pattern {
     Begin,
     End,
@@ -72,7 +72,7 @@ enum Pattern {
 }
 
 /// An `awk` under way.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Awk {
     rules: Vec<(Pattern, Vec<Statement>)>,
     vars: BTreeMap<String, Value>,

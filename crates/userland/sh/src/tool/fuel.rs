@@ -1,7 +1,7 @@
 //! How much work a program of `sed`, `awk` or `grep` may do before the page has its turn again.
 
-use serde::{Deserialize, Serialize};
 use std::cell::Cell;
+use support::snapshot::{Load, Save};
 
 /// Steps for one piece of input: about a tenth of a second.
 const STEPS: u64 = 3_000_000;
@@ -13,7 +13,7 @@ const LONGEST_LINE: usize = 1 << 19;
 const BYTES_A_STEP: usize = 4;
 
 /// Steps that are left. A step is a command, an operator, or a character that is compared.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Fuel(Cell<u64>);
 
 impl Default for Fuel {

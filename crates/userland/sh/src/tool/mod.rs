@@ -26,11 +26,11 @@ use super::env::{Env, Kind};
 use super::step::{Answer, Ask};
 use api::{Complaint, Timestamp};
 use os::{Content, NetAnswer};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use support::snapshot::{Load, Save};
 
 /// The input with which a tool goes on.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 #[allow(clippy::large_enum_variant, reason = "an event is handed over once, and not stored")]
 pub(crate) enum Event {
     Start,
@@ -42,7 +42,7 @@ pub(crate) enum Event {
 }
 
 /// A tool's next wish.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Flow {
     Ask(Ask),
     /// A question with a limit: after `us` microseconds [`Answer::Timer`] comes instead.
@@ -54,11 +54,6 @@ pub(crate) enum Flow {
     Read,
     /// One line of it.
     Line,
-    /// Puts back what was read too much, then goes on.
-    Unread {
-        rest: Vec<u8>,
-        then: Box<Flow>,
-    },
     /// An empty screen, then the end.
     Clear,
     /// The end, and this text runs in the shell itself.
@@ -133,7 +128,7 @@ impl Ctx<'_> {
 }
 
 /// A tool under way.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Tool {
     /// Works on files alone: one question. With its standard input so far, if it wants that.
     Files(Content),

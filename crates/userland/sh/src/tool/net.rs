@@ -15,11 +15,11 @@ use names::lookup;
 use netcat::Netcat;
 use os::NetAnswer;
 use ping::Ping;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 use telnet::Telnet;
 
 /// One of these tools under way.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) enum Net {
     Fetch(Box<Fetch>),
     Ping(Box<Ping>),

@@ -4,13 +4,13 @@ use super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask, Facts};
 use os::getopt::Args;
 use os::options;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Between two tables (busybox `top`).
 const PAUSE_US: u64 = 5_000_000;
 
 /// `top` under way.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Top {
     /// Tables shown.
     shown: u64,

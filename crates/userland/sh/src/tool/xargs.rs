@@ -3,13 +3,13 @@
 use super::misc::unescape;
 use super::{Ctx, Event, Flow};
 use crate::quote;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Bytes of input. All of it becomes one script.
 const MAX_BYTES: usize = 4 << 20;
 
 /// An `xargs` that still reads.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Xargs {
     read: Vec<u8>,
 }

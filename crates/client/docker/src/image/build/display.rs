@@ -3,7 +3,7 @@
 
 use super::progress::{Progress, Row};
 use api::{BuildWarning, Lines, StepEnd, Timestamp};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 const BUILDER: &str = "docker:default";
 /// Rows of a block that is still drawn, and lines of output below a running step.
@@ -13,7 +13,7 @@ const NARROWEST: usize = 12;
 const RULE: &str = "--------------------";
 
 /// The Dockerfile.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(super) struct Source {
     pub(super) name: String,
     pub(super) text: String,

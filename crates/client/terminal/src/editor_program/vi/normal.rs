@@ -3,14 +3,14 @@
 use super::command::{self, Command, Operator, Side};
 use super::motion::{Motion, Span, Text};
 use super::{Asked, NORMAL, Nano, Vi};
-use serde::{Deserialize, Serialize};
 use std::ops::Range;
+use support::snapshot::{Load, Save};
 
 /// `p` makes no text longer than this, since a few keys with counts could fill the memory.
 const MAX_CHARS: usize = 1 << 20;
 
 /// What one command leaves for later ones.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Memory {
     /// What was deleted or yanked last.
     yanked: Vec<char>,

@@ -7,8 +7,8 @@ use crate::registry::{Layer, made_up};
 use api::{CacheKind, CachePrune, CacheRecord, Complaint, Digest, Response, Timestamp};
 use litemap::LiteMap;
 use os::files::FileTree;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use support::snapshot::{Load, Save};
 
 /// What the daemon can choose records by.
 const FILTERS: [&str; 4] = ["id", "type", "until", "unused-for"];
@@ -17,7 +17,7 @@ const NOT_MODELLED: [&str; 8] =
     ["description", "immutable", "inuse", "mutable", "parent", "parents", "private", "shared"];
 
 /// Something that a build has made or fetched.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Record {
     /// What a later build asks for. Of several records with one key, the newest counts.
     key: Digest,
@@ -56,7 +56,7 @@ impl Record {
 }
 
 /// The records by key and time.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(in crate::engine) struct Cache {
     records: LiteMap<Digest, Vec<Record>>,
 }

@@ -17,9 +17,9 @@ use api::{
     BuildItem, BuildKitOptions, BuildSource, CacheKind, Complaint, Digest, ErrorKind, Item, Lines,
     Request, Response, StepEnd, Timestamp,
 };
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// The comment of each row that BuildKit adds to a history.
 pub(in crate::engine) const COMMENT: &str = "buildkit.dockerfile.v0";
@@ -31,7 +31,7 @@ const DENIED: &str = "pull access denied, repository does not exist or may requi
                       server message: insufficient_scope: authorization failed";
 
 /// Something that a build has to do.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) enum Task {
     Read,
     /// A step that has nothing but its title.
@@ -60,7 +60,7 @@ pub(super) enum Task {
 }
 
 /// An image that has been found.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Base {
     pub(super) image: Rc<ImageData>,
     /// Its name, with the digest if a registry was asked.
@@ -70,7 +70,7 @@ pub(super) struct Base {
 }
 
 /// What a build has beside [`Build`] if BuildKit makes it.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Kit {
     pub(super) options: BuildKitOptions,
     /// The next one is the last.

@@ -6,11 +6,11 @@ use super::step::check_platform;
 use crate::dockerfile::{Dockerfile, Expander, Instruction, Mistake, Reading, Style, at, suggest};
 use crate::registry::Reference;
 use api::{Complaint, Labels, Lines, Release};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 use template::quote;
 
 /// Where files come from.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(super) enum Origin {
     #[default]
     Context,
@@ -22,7 +22,7 @@ pub(super) enum Origin {
 }
 
 /// A `FROM` and the instructions behind it.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Section {
     pub(super) from: Instruction,
     pub(super) base: Origin,
@@ -32,7 +32,7 @@ pub(super) struct Section {
 }
 
 /// An image that the build needs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(super) struct Wanted {
     pub(super) written: String,
     /// With its registry and its tag.
@@ -41,7 +41,7 @@ pub(super) struct Wanted {
 }
 
 /// The stages of a file.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Outline {
     pub(super) escape: char,
     /// The arguments in front of the first `FROM`.

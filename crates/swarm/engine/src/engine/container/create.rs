@@ -10,15 +10,15 @@ use api::{
     Release, Timestamp,
 };
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use sim::Streams;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Tries for a free generated name (moby `daemon/names.go`).
 const NAME_TRIES: u32 = 6;
 
 /// A container that is being made.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Create {
     pub(crate) call: u64,
     pub(crate) name: String,

@@ -8,11 +8,11 @@
 
 use crate::engine::{Container, Engine};
 use api::ContainerId;
-use serde::{Deserialize, Serialize};
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Deref;
 use support::Derived;
+use support::snapshot::{Load, Save};
 
 /// Changes that are remembered. A reader that is further behind looks at all containers.
 const REMEMBERED: usize = 32;
@@ -22,7 +22,7 @@ const REMEMBERED: usize = 32;
 pub struct Bookmark(u64);
 
 /// The containers by id.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 #[serde(transparent)]
 pub(in crate::engine) struct Containers {
     all: BTreeMap<ContainerId, Container>,

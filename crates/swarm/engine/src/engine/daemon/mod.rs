@@ -13,11 +13,11 @@ mod validate;
 use super::container::{Busy, Container};
 use super::{Engine, Job, timing};
 use api::{ContainerId, ContainerStatusWord, Timestamp};
-use serde::{Deserialize, Serialize};
 use sim::Streams;
+use support::snapshot::{Load, Save};
 
 /// The state of dockerd.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) enum Daemon {
     /// dockerd answers.
     Up,

@@ -5,10 +5,10 @@
 use super::directives::Directives;
 use super::unit::Unit;
 use crate::engine::Engine;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// An address on which the daemon takes remote clients.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct ApiListener {
     /// `0.0.0.0` stands for every address of the machine.
     pub address: String,
@@ -19,7 +19,7 @@ pub struct ApiListener {
 }
 
 /// Where a daemon takes clients.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(super) struct Hosts {
     tcp: Vec<ApiListener>,
     lacks_socket: bool,

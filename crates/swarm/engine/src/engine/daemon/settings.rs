@@ -11,7 +11,7 @@ use crate::engine::container::log;
 use crate::engine::network::pools::Addressing;
 use crate::engine::network::{cidr, ip_number, mask};
 use api::{ApiError, ApiVersion, ErrorKind, HostConfig, Release};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 pub(super) const FILE: &str = "/etc/docker/daemon.json";
 /// Registries on the machine itself need no TLS.
@@ -133,7 +133,7 @@ impl crate::engine::Engine {
 }
 
 /// The daemon's configuration.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Settings {
     /// Hosts with their ports, and subnets.
     insecure: Vec<String>,

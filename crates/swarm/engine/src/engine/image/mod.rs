@@ -17,16 +17,16 @@ use api::{
     ApiError, Digest, Filters, ImageHistoryItem, ImageInspect, ImageSummary, Noun, Response,
     Timestamp,
 };
-use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// The image of a build's containers while it has none of its own: no files, no configuration.
 pub(super) const SCRATCH: &str = "sha256:";
 
 /// An image on this machine.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(crate) struct Image {
     pub(crate) data: Rc<ImageData>,
     /// `name:tag`, as people write it.

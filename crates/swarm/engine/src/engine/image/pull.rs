@@ -9,10 +9,10 @@ use crate::registry::{Download, FetchReply, ImageData, LAYER_US, Question, is_pu
 use api::{ApiError, Digest, ErrorKind, Item, Platform, PullItem, Response, Timestamp};
 use apps::distribution::{blobs_of, digest};
 use os::NetAnswer;
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sim::Streams;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// Layers fetched at the same time (`max-concurrent-downloads`).
 const AT_ONCE: usize = 3;
@@ -20,7 +20,7 @@ const AT_ONCE: usize = 3;
 const NEAR_LAYER_US: u64 = 250_000;
 
 /// What a pull waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(in crate::engine) enum Step {
     Tags,
     Manifest,
@@ -29,7 +29,7 @@ pub(in crate::engine) enum Step {
 }
 
 /// Where a layer stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 enum LayerState {
     Here,
     Waiting,
@@ -40,7 +40,7 @@ enum LayerState {
 }
 
 /// A pull under way.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Pull {
     talk: Talk,
     image: Rc<ImageData>,

@@ -11,9 +11,9 @@ use crate::registry::{ImageData, Layer, Reference};
 use api::{ApiError, Digest, Response, Timestamp};
 use apps::distribution::{MANIFEST, digest, indented};
 use os::{HttpResponse, NetAnswer};
-use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
+use support::snapshot::{Load, Save};
 
 /// A layer is sent so often before the push is given up (`maxUploadAttempts`).
 const ATTEMPTS: u32 = 5;
@@ -24,7 +24,7 @@ const SPEED: u64 = 40;
 const FIRST_DELAY_US: u64 = 100_000;
 
 /// What a push waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(in crate::engine) enum Step {
     /// Whether the repository has the next blob.
     Has,

@@ -4,7 +4,6 @@ use super::Image;
 use crate::registry::ImageData;
 use api::{Digest, Timestamp};
 use litemap::LiteMap;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeSet;
 use std::ops::Deref;
 use support::Rc;
@@ -131,18 +130,22 @@ impl Images {
     }
 }
 
-impl Serialize for Images {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.all.serialize(serializer)
-    }
-}
+support::if_snapshot! {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-impl<'de> Deserialize<'de> for Images {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let mut images = Self::default();
-        for (_, image) in LiteMap::<Digest, Image>::deserialize(deserializer)? {
-            images.insert(image);
+    impl Serialize for Images {
+        fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            self.all.serialize(serializer)
         }
-        Ok(images)
+    }
+
+    impl<'de> Deserialize<'de> for Images {
+        fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+            let mut images = Self::default();
+            for (_, image) in LiteMap::<Digest, Image>::deserialize(deserializer)? {
+                images.insert(image);
+            }
+            Ok(images)
+        }
     }
 }

@@ -17,16 +17,16 @@ use apps::distribution::MANIFEST;
 use os::net::reason;
 use os::tls::{Certificate, Hello, Issuer};
 use os::{HttpRequest, HttpResponse, NetAnswer};
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sim::Streams;
 use support::Rc;
+use support::snapshot::{Load, Save};
 
 /// The most results of a search.
 const MAX_HITS: u32 = 100;
 
 /// Why the daemon talks to a registry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(in crate::engine) enum Purpose {
     Pull,
     /// The digest alone.
@@ -42,7 +42,7 @@ pub(in crate::engine) enum Purpose {
 }
 
 /// What a conversation waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(in crate::engine) enum Step {
     Ping,
     Pull(super::pull::Step),
@@ -50,7 +50,7 @@ pub(in crate::engine) enum Step {
 }
 
 /// A conversation with a registry.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Talk {
     pub(in crate::engine) call: u64,
     /// That of the engine which talks.

@@ -18,11 +18,11 @@ use api::{
     NetworkResource, NetworkSpec, Noun, Release, Response, Timestamp,
 };
 use litemap::LiteMap;
-use serde::{Deserialize, Serialize};
 use sim::Streams;
+use support::snapshot::{Load, Save};
 
 /// A network that this engine knows.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Network {
     /// Without its containers, which are filled in when it is shown.
     pub(crate) resource: NetworkResource,

@@ -7,8 +7,8 @@ use super::{Rights, Share, Trouble, Version, Wish};
 use crate::engine::Engine;
 use os::files::{Entry, absolute, is_within, matches};
 use os::net::Range;
-use serde::{Deserialize, Serialize};
 use std::net::Ipv4Addr;
+use support::snapshot::{Load, Save};
 
 /// The most exports of a server.
 const MAX: usize = 200;
@@ -21,7 +21,7 @@ const HARMLESS: &[&str] = &[
 ];
 
 /// A machine's server.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Server {
     /// Its unit is active.
     pub runs: bool,
@@ -30,7 +30,7 @@ pub struct Server {
 }
 
 /// A folder, and those who may mount it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Export {
     /// An absolute path.
     pub path: String,

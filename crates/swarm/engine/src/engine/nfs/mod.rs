@@ -29,7 +29,7 @@ pub(super) use volumes::Unmounted;
 use super::Engine;
 use api::{SECOND_US, Timestamp};
 use os::files::{Entry, FileTree};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The microseconds between two tries at mounting from a server that has not answered.
 pub const RETRY_US: u64 = 500_000;
@@ -37,7 +37,7 @@ pub const RETRY_US: u64 = 500_000;
 const BOOT_US: u64 = 90 * SECOND_US;
 
 /// A machine's part in NFS.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Nfs {
     /// `nfs-common` is installed.
     pub has_client: bool,
@@ -48,7 +48,7 @@ pub struct Nfs {
 }
 
 /// Who asks for a mount.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Mounter {
     /// `mount`, which tries again for two minutes.
     Command,
@@ -59,7 +59,7 @@ pub enum Mounter {
 }
 
 /// What is to be mounted.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Wish {
     /// The server's name or address.
     pub host: String,
@@ -74,7 +74,7 @@ pub struct Wish {
 }
 
 /// Why a server does not give a folder.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Trouble {
     /// Its machine is off or cut off, or there is none.
     NoRoute,
@@ -91,7 +91,7 @@ pub enum Trouble {
 }
 
 /// A folder as its server has it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Share {
     /// Its files.
     pub folder: Entry,
@@ -100,7 +100,7 @@ pub struct Share {
 }
 
 /// One mount.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub struct Mount {
     /// What was asked for.
     pub wish: Wish,

@@ -1,6 +1,6 @@
 //! The options of an NFS mount (nfs(5) and mount(8)).
 
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Options that change nothing in the lab. Each may also have `no` before it.
 #[rustfmt::skip] // one name a line would fill a page
@@ -14,7 +14,7 @@ const HARMLESS: &[&str] = &[
 ];
 
 /// The version of the protocol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub enum Version {
     /// It first asks rpcbind and mountd, each on a port of its own.
     Three,
@@ -25,7 +25,7 @@ pub enum Version {
 }
 
 /// What the options of a mount come to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub struct Options {
     /// `vers` or `nfsvers`.
     pub version: Version,

@@ -8,14 +8,14 @@ use api::{
 };
 use apps::Input;
 use os::files::Errno;
-use serde::{Deserialize, Serialize};
 use sim::Streams;
+use support::snapshot::{Load, Save};
 
 /// Output of a probe that is kept (moby `daemon/health.go`).
 const PROBE_OUTPUT: usize = 4096;
 
 /// A program run in a container beside its own.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Exec {
     pub(crate) container: ContainerId,
     pub(crate) config: ExecConfig,

@@ -7,11 +7,11 @@ use api::{ContainerId, Timestamp};
 use apps::Input;
 use os::users::User;
 use os::{Errno, FileAnswer, FileAsk};
-use serde::{Deserialize, Serialize};
 use sim::Streams;
+use support::snapshot::{Load, Save};
 
 /// A question that may have to wait for an NFS server.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Question {
     key: Key,
     /// A container that has started again has another process under the same key.

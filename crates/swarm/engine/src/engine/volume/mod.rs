@@ -14,15 +14,15 @@ use api::{
     VolumeResource,
 };
 use os::files::{FileTree, Node};
-use serde::{Deserialize, Serialize};
 use sim::Streams;
+use support::snapshot::{Load, Save};
 use view::Source;
 
 /// The label by which 29 marks a volume whose name nobody chose.
 const ANONYMOUS: &str = "com.docker.volume.anonymous";
 
 /// A volume with its files.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(crate) struct Volume {
     pub(crate) resource: VolumeResource,
     pub(crate) files: FileTree,

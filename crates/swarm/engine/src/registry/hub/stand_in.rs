@@ -6,11 +6,11 @@ use super::{STAND_IN, find};
 use crate::registry::{ImageData, Reference};
 use api::{Digest, Release};
 use apps::unknown::{self, Behaviour};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
 /// The tags that somebody has named. All others serve.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(in crate::registry) struct StandIns {
     pub(in crate::registry) tags: BTreeMap<String, Behaviour>,
 }

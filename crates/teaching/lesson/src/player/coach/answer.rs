@@ -10,12 +10,11 @@ use crate::checks::eval::Done;
 use crate::coaching::failure::is_refused;
 use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
-use serde::{Deserialize, Serialize};
 use terminal::Finished;
 use terminal::command_line::{commands, name};
 
 /// A command of a line that a message answers.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Answered {
     terminal: String,
     /// When the line was typed.

@@ -6,10 +6,9 @@ use crate::MessageFrom;
 use crate::checks::environment::Environment;
 use crate::player::judge::Judge;
 use api::Note;
-use serde::{Deserialize, Serialize};
 
 /// One cause, and at most one fix.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Diagnosis {
     pub(super) kind: Kind,
     pub(super) cause: Part,
@@ -18,7 +17,7 @@ pub(super) struct Diagnosis {
     pub(super) line: Option<usize>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// An object that the step needs is gone.
     Loss,
@@ -40,7 +39,7 @@ pub(super) enum Kind {
     Plain,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Part {
     Phrase(Note),
     Rule(Fit),

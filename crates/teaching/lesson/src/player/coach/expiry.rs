@@ -14,7 +14,7 @@ use terminal::Finished;
 use terminal::command_line::{name, path};
 
 /// The reason for a message. All its parts must still hold.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Ground {
     /// The message answers an attempt of this instant.
     pub(super) attempt: Option<Timestamp>,

@@ -40,7 +40,6 @@ use comparison::Origin;
 use diagnosis::{Diagnosis, Kind, Part};
 use expiry::Ground;
 use review::Review;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use support::{Derived, Rc};
 use timer::Timer;
@@ -50,7 +49,7 @@ use warnings::Warning;
 const RECENT: usize = 3;
 
 /// What was said, and what is still to be said.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Coach {
     pub(super) timer: Timer,
     /// What is said of the last accepted command if the student gets stuck.
@@ -58,7 +57,6 @@ pub(super) struct Coach {
     /// The last comparison's result, for a student who asks why its line is open.
     finding: Option<Diagnosis>,
     /// The lab as the step began. Without it there is no comparison.
-    #[serde(skip)]
     origin: Derived<Option<Rc<Origin>>>,
     /// The number of the last message in which an open line came with a cause.
     pub(super) last_cause: u64,

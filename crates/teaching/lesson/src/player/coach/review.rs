@@ -7,7 +7,6 @@ use crate::checks::subject::Subject;
 use crate::format::lesson::Lesson;
 use crate::player::judge::Judge;
 use locale::{Language, say};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use support::Rc;
 
@@ -17,7 +16,7 @@ const DATABASE_PORTS: [u16; 4] = [3306, 5432, 6379, 27017];
 const SITE_PORTS: [u16; 2] = [80, 443];
 
 /// How safe the lab of an incident was at first, and what was said of it since.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Review {
     machines: Option<Rc<Vec<Safety>>>,
     /// A swarm that begins locked or without power is seen only later.

@@ -8,11 +8,10 @@ use crate::checks::eval::Scene;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
 use crate::player::judge::{Attempt, Judge};
-use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 
 /// A rule that holds, with its message.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Fit {
     /// The rules of the step are counted first, and then the common ones.
     number: usize,

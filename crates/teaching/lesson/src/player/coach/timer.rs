@@ -1,7 +1,6 @@
 //! When the coach looks again at a step in which an accepted command has led nowhere.
 
 use api::Timestamp;
-use serde::{Deserialize, Serialize};
 
 /// A sure cause is told so soon that the student has just read her command's answer.
 pub(super) const AT_ONCE_MS: u64 = 2_000;
@@ -11,7 +10,7 @@ pub(super) const STUCK_MS: u64 = 15_000;
 pub(super) const FORGOTTEN_MS: u64 = 60_000;
 
 /// How much may be told at a look. Each stage includes the ones before it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Stage {
     /// What she has made contradicts a check.
     Sure,
@@ -22,7 +21,7 @@ pub(super) enum Stage {
 }
 
 /// The looks that are still to come, the next one last.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::player) struct Timer(Vec<(Timestamp, Stage)>);
 
 impl Timer {

@@ -5,10 +5,9 @@ use super::{Coach, Ground};
 use crate::checks::environment::Environment;
 use crate::player::Message;
 use crate::player::judge::Judge;
-use serde::{Deserialize, Serialize};
 
 /// A message about a loss, or about a broken `keep` or `never` line.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Warning {
     pub(super) message: Message,
     pub(super) damage: Ground,

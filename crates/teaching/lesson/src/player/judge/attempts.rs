@@ -7,7 +7,6 @@ use crate::checks::environment::Environment;
 use crate::checks::eval::Done;
 use crate::checks::subject::Subject;
 use api::Timestamp;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use terminal::Finished;
 
@@ -31,7 +30,7 @@ pub(crate) struct Before {
 }
 
 /// When the step last got further than it had ever been, and what was tried since.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Headway {
     /// The lines that were met at some time.
     reached: BTreeSet<usize>,

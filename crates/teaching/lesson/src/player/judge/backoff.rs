@@ -5,7 +5,6 @@ use super::{Judge, State};
 use crate::checks::condition::{Condition, Line};
 use crate::checks::environment::Environment;
 use api::Timestamp;
-use serde::{Deserialize, Serialize};
 
 /// The length of a pause. The learner's next command or fault ends it sooner.
 const REST_US: u64 = 3_000_000;
@@ -14,7 +13,7 @@ const IDLE_US: u64 = 300_000_000;
 const IDLE_REST_US: u64 = 30_000_000;
 
 /// A time in which a line that does not hold is not judged.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Rest {
     until: Timestamp,
     /// How many commands the step had when the pause began.

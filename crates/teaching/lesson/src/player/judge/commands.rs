@@ -5,7 +5,6 @@ use crate::checks::condition::{Condition, Sight};
 use crate::checks::environment::Environment;
 use crate::checks::eval::Done;
 use api::{NodeRole, Timestamp};
-use serde::{Deserialize, Serialize};
 use support::Rc;
 use terminal::{Finished, FinishedLine};
 
@@ -13,7 +12,7 @@ use terminal::{Finished, FinishedLine};
 const LOOP_TURNS: usize = 20;
 
 /// The output with which a typed line has met `shown` conditions. No verdict depends on it.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Evidence {
     typed: Timestamp,
     line: String,

@@ -3,13 +3,12 @@
 use super::Judge;
 use crate::checks::environment::Environment;
 use api::{Timestamp, Version};
-use serde::{Deserialize, Serialize};
 
 /// So long after an input the judge looks again, beside the ends of the open `within` lines.
 const LATER_LOOKS_MS: [u64; 3] = [2_000, 15_000, 60_000];
 
 /// The state of a world's view at a look.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Seen {
     revision: u64,
     /// Only a workbench has one.
@@ -17,7 +16,7 @@ pub(super) struct Seen {
 }
 
 /// What changes with a view, unless only the clocks and the messages of Raft have moved.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 struct Outline {
     machine_changes: u64,
     store: Option<Version>,

@@ -35,12 +35,11 @@ use backoff::Rest;
 use due::Seen;
 use litemap::LiteMap;
 use locale::Language;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::{Derived, Rc};
 
 /// The judge's memory of a line.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Progress {
     pub(super) state: State,
     /// Met for good (`ran`, `output`, ticked by a `then`).
@@ -57,7 +56,6 @@ pub(super) struct Progress {
     rests: Option<Rest>,
     /// What the words of its conditions about commands stood for, and how many commands of the step
     /// were none of those: they are not judged again.
-    #[serde(skip)]
     vain: Derived<(Vec<[Option<String>; 2]>, usize)>,
 }
 
@@ -80,7 +78,7 @@ pub(super) struct Verdicts {
 }
 
 /// All that the verdicts of a lesson depend on, beside the world.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Judge {
     pub(super) lesson: Rc<Lesson>,
     /// Whether the lesson is a challenge. It is kept because finding out reads every check line.
@@ -94,7 +92,6 @@ pub(super) struct Judge {
     found_again: Option<Timestamp>,
     done: Vec<Rc<Done>>,
     /// It outlives its step, which the same command may have ended.
-    #[serde(default)]
     evidence: commands::Evidence,
     /// Absent until the first look at the world.
     requests: Option<Requests>,
@@ -109,7 +106,6 @@ pub(super) struct Judge {
     /// The view that was last looked at.
     seen: Option<Seen>,
     /// The instants at which it looks again after an input, since some effects show in no view.
-    #[serde(default)]
     later_looks: Vec<Timestamp>,
     /// Inputs of the workbench looked at, for the faults among them.
     read: Option<usize>,

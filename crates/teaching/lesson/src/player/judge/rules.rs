@@ -8,12 +8,11 @@ use crate::checks::errors::wordings;
 use crate::checks::eval::{Done, Scene, glob};
 use crate::checks::facts::facts;
 use crate::checks::subject::Subject;
-use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use terminal::Finished;
 
 /// Losses that a swarm can suffer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Whole {
     pub(crate) quorum: bool,
     pub(crate) leader: bool,

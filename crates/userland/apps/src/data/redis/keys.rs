@@ -10,8 +10,8 @@ use super::value::Value;
 use super::words::{line, split};
 use crate::data::run::among;
 use api::Complaint;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
 /// Bytes that the keys of a server may take.
 const ROOM: u64 = 1 << 20;
@@ -19,7 +19,7 @@ const ROOM: u64 = 1 << 20;
 /// Bytes that a key or an item takes besides its text.
 const OVERHEAD: u64 = 48;
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(in crate::data) struct Keys {
     /// By [`full_name`].
     entries: BTreeMap<String, Entry>,
@@ -32,7 +32,7 @@ pub(in crate::data) struct Keys {
     saved: (u64, u64),
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 struct Entry {
     stored: Stored,
     /// Milliseconds since 1970.

@@ -4,12 +4,12 @@
 
 use super::command::{OnHash, OnList, OnSet, Typed};
 use super::value::Value;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 pub(super) const WRONG_TYPE: &str =
     "WRONGTYPE Operation against a key holding the wrong kind of value";
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) enum Stored {
     Text(String),
     List(Vec<String>),

@@ -2,12 +2,12 @@
 
 use crate::program::Cx;
 use crate::web::nginx::expand;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Bytes of a configuration, before and after its variables are filled in.
 pub(super) const MAX_BYTES: usize = 256 << 10;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
 pub(super) enum Kind {
     Global,
     Defaults,
@@ -48,7 +48,7 @@ impl Kind {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Line {
     pub(super) file: String,
     pub(super) number: usize,
@@ -80,7 +80,7 @@ impl Line {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Section {
     pub(super) kind: Kind,
     pub(super) heading: Line,
@@ -110,7 +110,7 @@ impl Section {
     }
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Config {
     pub(super) sections: Vec<Section>,
 }

@@ -8,7 +8,7 @@
 use crate::program::Cx;
 use api::Timestamp;
 use os::net::{HttpRequest, NetAnswer, NetRequest, reason};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// A shorter `inter` would fill the lab's queue.
 pub(super) const LEAST_INTER_US: u64 = 100_000;
@@ -50,7 +50,7 @@ pub(super) fn stray_letter(word: &str) -> Option<char> {
 }
 
 /// The options of a server that concern its check.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Check {
     pub(super) is_on: bool,
     pub(super) inter_us: u64,
@@ -162,7 +162,7 @@ impl Outcome {
 }
 
 /// What HAProxy believes of a server.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Health {
     pub(super) is_up: bool,
     /// So many more checks in a row must say otherwise before HAProxy believes them.

@@ -32,8 +32,8 @@ use os::connection::KeepAlive;
 use os::net::{HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use os::tls::{Certificate, Hello};
 use route::At;
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 use upstreams::Upstreams;
 
 const MAIN: &str = include_str!("nginx.conf");
@@ -70,7 +70,7 @@ fn prefix(cx: &Cx<'_>) -> &'static str {
 }
 
 /// A name that is resolved at the start.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 struct Wanted {
     host: String,
     /// What the log quotes if it is not found.
@@ -79,7 +79,7 @@ struct Wanted {
 }
 
 /// A configuration with the addresses of its upstreams.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 struct Loaded {
     /// The block `http`.
     http: Directive,
@@ -93,7 +93,7 @@ struct Loaded {
     is_default_on_ipv6: bool,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Nginx {
     version: String,
     running: Option<Loaded>,

@@ -3,8 +3,8 @@
 //! **Left out:** the words in which Traefik gives the reason for a mistake in TOML.
 
 use api::{Complaint, Labels};
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use support::snapshot::{Load, Save};
 
 const TABLE: &str = include_str!("keys.txt");
 
@@ -12,7 +12,7 @@ const TABLE: &str = include_str!("keys.txt");
 const MAX_KEYS: usize = 2_000;
 
 /// The major version. Version 1 has other options, which the lab does not check.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(super) enum Major {
     One,
     Two,
@@ -32,7 +32,7 @@ pub(super) enum Part {
 }
 
 /// Keys with their values. Traefik's own words are in lower case, and chosen names as written.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Keys(pub(super) Labels);
 
 /// A key that the table has.

@@ -7,12 +7,12 @@ use super::keys::{Keys, Major};
 use crate::program::Cx;
 use api::{Complaint, Note, Words};
 use os::date::Civil;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// A log file that has grown past so many bytes is emptied.
 const MAX_KEPT: u64 = 256 << 10;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Save, Load)]
 pub(super) enum Level {
     Info,
     Warning,
@@ -21,7 +21,7 @@ pub(super) enum Level {
 }
 
 /// One line, without its time.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Line {
     level: Level,
     message: String,
@@ -104,7 +104,7 @@ impl Line {
 }
 
 /// Where lines go, and which of them.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Log {
     major: Major,
     least: Level,

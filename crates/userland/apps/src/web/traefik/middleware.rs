@@ -13,8 +13,8 @@ use crate::web::front::refused;
 use crate::web::front::{TEXT, host_of, response};
 use api::Complaint;
 use os::net::{Headers, HttpRequest, HttpResponse, Range, reason};
-use serde::{Deserialize, Serialize};
 use sh::Regex;
+use support::snapshot::{Load, Save};
 
 /// The most middlewares of one router, with those of its chains.
 const MAX: usize = 100;
@@ -51,7 +51,7 @@ const VALUES: [(&str, &str); 6] = [
     ("accesscontrolexposeheaders", "Access-Control-Expose-Headers"),
 ];
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) enum Middleware {
     BasicAuth {
         users: Vec<(String, String)>,

@@ -9,14 +9,14 @@ use crate::program::Cx;
 use api::{
     ApiVersion, Filters, Labels, NetworkId, Request, Response, ServiceId, TaskState, Timestamp,
 };
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use support::snapshot::{Load, Save};
 
 /// A network's name, and an address on it.
 pub(super) type Attachment = (String, String);
 
 /// A task or a container that may have routers.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Item {
     /// The name of its service, or its own.
     pub(super) name: String,
@@ -29,7 +29,7 @@ pub(super) struct Item {
     pub(super) port: Option<u16>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) struct Provider {
     /// `docker` or `swarm`: what stands behind the `@` of its routers.
     pub(super) name: String,
@@ -48,7 +48,7 @@ pub(super) struct Provider {
     round: Round,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 struct Round {
     /// Numbers of the questions without an answer.
     open: Vec<u64>,

@@ -7,14 +7,14 @@ use crate::web::front::host_of;
 use api::{Complaint, Labels};
 use os::HttpRequest;
 use os::net::Range;
-use serde::{Deserialize, Serialize};
 use sh::Regex;
+use support::snapshot::{Load, Save};
 
 /// Brackets and negations that may lie inside each other.
 const DEEPEST: u32 = 100;
 
 /// Calls of functions, joined as in Go. `T` is one call.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) enum Logic<T> {
     One(T),
     Not(Box<Self>),
@@ -25,7 +25,7 @@ pub(super) enum Logic<T> {
 /// A rule that is ready for requests.
 pub(super) type Rule = Logic<Test>;
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) enum Test {
     Host(String),
     HostPattern(Regex),
@@ -36,7 +36,7 @@ pub(super) enum Test {
     Client(Range),
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) enum Match {
     Whole(String),
     Start(String),

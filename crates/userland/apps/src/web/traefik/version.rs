@@ -1,10 +1,10 @@
 //! Traefik's version, and what changes with it inside a major one.
 
 use api::ApiVersion;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// The major, minor and patch number of a Traefik.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
 pub struct Version([u32; 3]);
 
 impl Version {

@@ -1,14 +1,14 @@
 //! `awk`'s values: numbers in millionths, texts, and what came from input.
 
 use api::Complaint;
-use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
+use support::snapshot::{Load, Save};
 
 /// Millionths.
 pub(super) type Number = i128;
 pub(super) const ONE: Number = 1_000_000;
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 pub(super) enum Value {
     Number(Number),
     Text(String),

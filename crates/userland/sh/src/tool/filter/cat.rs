@@ -5,9 +5,9 @@ use super::settings::{Settings, known};
 use crate::tool::Ctx;
 use os::getopt::Args;
 use os::options;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
 enum Numbers {
     #[default]
     None,
@@ -17,7 +17,7 @@ enum Numbers {
     NotBlankIndented,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(super) struct Shown {
     numbers: Numbers,
     squeeze: bool,

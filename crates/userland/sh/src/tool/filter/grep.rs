@@ -7,10 +7,10 @@ use super::Kind;
 use super::settings::{Settings, known};
 use os::getopt::{Args, Opt};
 use os::options;
-use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
+use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Save, Load)]
 pub(super) struct Grep {
     regex: Regex,
     invert: bool,

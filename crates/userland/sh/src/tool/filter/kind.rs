@@ -1,10 +1,10 @@
 //! The filters, each with its settings and its memory.
 
 use super::{Awk, Content, Grep, Sed, Shown};
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// Which filter, with its settings and memory.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(super) enum Kind {
     #[default]
     Cat,

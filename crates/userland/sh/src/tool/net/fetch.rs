@@ -23,8 +23,8 @@ use os::date::Civil;
 use os::net::{HttpRequest, HttpResponse, LOOPBACK_V6, NetAnswer, NetRequest, reason};
 use os::tls::Hello;
 use os::{FileAnswer, FileAsk};
-use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
+use support::snapshot::{Load, Save};
 
 /// What a sample's file takes to come.
 const SAMPLE_US: u64 = 200_000;
@@ -33,7 +33,7 @@ const SAMPLE_US: u64 = 200_000;
 const FOLLOWS: u8 = 20;
 
 /// `curl` and `wget`.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
 pub(crate) struct Fetch {
     urls: VecDeque<String>,
     silent: bool,

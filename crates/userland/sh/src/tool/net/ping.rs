@@ -7,10 +7,10 @@ use api::Timestamp;
 use os::getopt::Args;
 use os::net::{NO_ROUTE_US, NetAnswer, NetRequest, Range};
 use os::options;
-use serde::{Deserialize, Serialize};
+use support::snapshot::{Load, Save};
 
 /// `ping`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
 pub(crate) struct Ping {
     host: String,
     /// Who answers: asked for once.
@@ -32,7 +32,7 @@ pub(crate) struct Ping {
 }
 
 /// Packets that wait for an ARP reply from their destination, which does not come.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
 struct Queued {
     address: String,
     /// The address from which the error will come.
