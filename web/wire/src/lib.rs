@@ -1,8 +1,7 @@
-//! What the page and the simulator say to each other: [`ToWorker`]s go there, and [`FromWorker`]
-//! come back.
+//! The messages between the page and the simulator: [`ToWorker`] and [`FromWorker`].
 //!
 //! Both programs are built from this source, so the bytes need no version. The simulator carries
-//! out orders one after the other, and ends each with an [`Answer`] that is `done`.
+//! out requests one after the other, and ends each with an [`Answer`] that is `done`.
 //!
 //! **Invariant:** nothing here knows the page's state or the simulator's workbench.
 

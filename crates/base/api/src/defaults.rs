@@ -8,7 +8,7 @@ pub const RESTART_DELAY_NS: i64 = 5 * SECOND_NS;
 /// How long an updated task is watched for a failure.
 pub const MONITOR_NS: i64 = 5 * SECOND_NS;
 /// Between a container's stop signal and its kill.
-pub const STOP_GRACE_PERIOD_NS: i64 = 10 * SECOND_NS;
+pub(crate) const STOP_GRACE_PERIOD_NS: i64 = 10 * SECOND_NS;
 
 /// The service with the defaults in place of what is absent, as `service inspect` shows it.
 #[must_use]

@@ -1,4 +1,4 @@
-//! The languages that the program speaks. A lesson's file brings its own texts.
+//! The languages of the program's own texts. A lesson file brings its own.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 

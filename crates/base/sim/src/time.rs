@@ -59,12 +59,12 @@ impl Span {
     }
 
     /// `secs` seconds.
-    pub const fn secs(secs: u64) -> Self {
+    pub(crate) const fn secs(secs: u64) -> Self {
         Self(secs.saturating_mul(1_000_000))
     }
 
     /// `mins` minutes.
-    pub const fn mins(mins: u64) -> Self {
+    pub(crate) const fn mins(mins: u64) -> Self {
         Self::secs(mins.saturating_mul(60))
     }
 

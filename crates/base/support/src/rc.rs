@@ -38,14 +38,6 @@ impl<T> Rc<T> {
         rc::Rc::ptr_eq(&this.0, &other.0)
     }
 
-    /// The value itself where nobody else holds it.
-    ///
-    /// # Errors
-    /// The pointer itself, where others hold the value too.
-    pub fn try_unwrap(this: Self) -> Result<T, Self> {
-        rc::Rc::try_unwrap(this.0).map_err(Self)
-    }
-
     /// The value, to change, where nobody else holds it.
     pub fn get_mut(this: &mut Self) -> Option<&mut T> {
         rc::Rc::get_mut(&mut this.0)
@@ -253,6 +245,5 @@ mod tests {
         let mut other = Rc::clone(&one);
         *Rc::make_mut(&mut other) += 1;
         assert_eq!((*one, *other), (1, 2));
-        assert_eq!(Rc::try_unwrap(one), Ok(1));
     }
 }

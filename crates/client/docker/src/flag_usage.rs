@@ -1,5 +1,5 @@
-//! Which flags commands looked at, noted with the feature `asked` alone: so the table of what is
-//! modelled is proven ([`crate::commands`]).
+//! Records which flags the commands read, with the feature `asked` only. Tests compare that with
+//! the table of modelled flags ([`crate::commands`]).
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;

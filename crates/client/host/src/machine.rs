@@ -50,7 +50,7 @@ pub fn address_of(lab: &Lab, machine: Machine) -> String {
 }
 
 /// Microseconds there and back between two machines, if packets pass.
-pub fn round_trip_us(lab: &Lab, from: Machine, to: Machine) -> Option<u64> {
+pub(crate) fn round_trip_us(lab: &Lab, from: Machine, to: Machine) -> Option<u64> {
     let (a, b) = (view_of(lab, from)?, view_of(lab, to)?);
     if from == to {
         return Some(52);

@@ -1,4 +1,4 @@
-//! Lab words: what a learner types that is neither Docker's nor the shell's.
+//! The lab's own commands, which belong neither to Docker nor to the shell.
 //!
 //! These words are part of the lab's state, so they do not depend on the reader's language: every
 //! spelling works for everybody. They answer with notes.

@@ -1,25 +1,23 @@
-//! PROMPT: what a person types into and reads from.
+//! The terminals of a lab: line editing, job control, history and completion.
 //!
-//! Line editor, job control, history, completion; lends `sh` the programs
-//! that only a machine's terminal has (docker, ssh, watch, systemctl, nano). [`Workbench`] is the
-//! one object the page, the runner and the lessons hold: the lab and its terminals.
+//! It connects `sh` to the programs that only a machine's terminal has: `docker`, the editors and
+//! those of the crate `host`. The page, the runner and the lessons hold one [`Workbench`], which is
+//! a lab with its terminals.
 //!
-//! | module | what it is |
+//! | module | job |
 //! |---|---|
-//! | [`workbench`] | the workbench: inputs, time, what is taken out |
-//! | `drive` | the queue of actions that resumes shells and programs |
-//! | `typing`, `history`, `complete` | from keys to lines |
-//! | [`command_line`] | a typed line as its commands, without running it |
-//! | `deployments` | the files from which stacks were deployed |
-//! | `limits` | which new input is too large |
-//! | `pending` | which keys a link may join |
-//! | `host`, `editor_program`, `words` | the host's programs and the lab words |
-//! | [`browser`] | the learner's small browser |
-//! | `terminals`, `terminal`, `session`, `display` | all of them, and what one holds |
-//! | `save` | the workbench as bytes |
-//! | `steer` | what only a replay of a recording does |
-//! | [`block`], [`finished`], [`input`] | what others read and write |
-//! | [`world`] | the lab as a machine's programs see it |
+//! | [`workbench`] | takes inputs and lets time pass |
+//! | `drive`, `launch` | start and resume shells and programs |
+//! | `typing`, `history`, `complete` | turn keys into lines |
+//! | [`command_line`] | splits a typed line into commands, without running it |
+//! | `deployments` | remembers the files from which stacks were deployed |
+//! | `limits` | refuses new input that is too large |
+//! | `pending` | tells which keys a link may join |
+//! | `editor_program`, `lab_commands` | `nano` and `vi`, and the lab's own commands |
+//! | [`browser`] | the student's simulated browser |
+//! | `terminals`, `terminal`, `session`, `display` | the state of the terminals |
+//! | `steer` | overrides random choices when a recording of real Docker is replayed |
+//! | [`block`], [`finished`], [`input`] | the types that other crates read and write |
 //!
 //! This crate must not know how a browser draws, nor any rule of Swarm.
 //!

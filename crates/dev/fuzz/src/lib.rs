@@ -3,7 +3,7 @@
 //!
 //! | module | what it is |
 //! |---|---|
-//! | `act` | one random fault or typed command |
+//! | `input` | one random fault or typed command |
 //! | `topics`, `recovery` | the further commands that a seed draws, and their repairs |
 //! | [`clock`] | how long something takes |
 //! | `command` | the subcommands of `enxame-fuzz`, which use all processors |
@@ -11,7 +11,7 @@
 //! | [`dockerfile`] | files for `docker build`, likewise |
 //! | [`lines`], [`words`] | generated command lines: nothing breaks down, everything ends soon |
 //! | [`readers`] | texts for sed, awk, SQL and the lab's other small languages |
-//! | [`works`] | random acts: a lab comes back the same from its link, its file and a reload |
+//! | [`works`] | random inputs: a lab comes back the same from its link, its file and a reload |
 //! | [`snapshot`] | a whole lab as bytes |
 //! | `value` | what must hold of the lab as a value: saved and loaded, played again |
 //! | `watch` | what must hold at every instant |

@@ -1,4 +1,4 @@
-//! RIG: what tests and measures the simulator from outside. `enxame` mounts its [`Command`]s.
+//! Tests and measures the simulator from outside. `enxame` mounts its [`Command`]s.
 //!
 //! | module | what it is |
 //! |---|---|

@@ -1,4 +1,4 @@
-//! Fixes: each is applied to a copy of the files and rehearsed before anybody sees it.
+//! Suggested fixes. Each is applied to a copy of the files and rehearsed before it is shown.
 //!
 //! **Invariant:** with a fix its finding is gone, its service works, every answer is still there,
 //! and whatever is new is less grave. That also holds when all fixes of a report are applied.

@@ -1,4 +1,4 @@
-//! The rule that says whether a fix's rehearsal speaks against the fix.
+//! Decides from the rehearsal of a fix whether to reject the fix.
 
 use super::Target;
 use crate::diagnosis::observation::Status;

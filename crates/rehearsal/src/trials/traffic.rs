@@ -100,7 +100,7 @@ impl<A: Address> Traffic<A> {
     }
 
     /// The length of the outage: one interval for each lost request.
-    pub const fn lost_us(&self) -> u64 {
+    pub(crate) const fn lost_us(&self) -> u64 {
         self.lost as u64 * self.every_us
     }
 }

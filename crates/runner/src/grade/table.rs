@@ -1,7 +1,7 @@
 //! Prints a graded class for a person to read.
 
 use anyhow::Result;
-use grading::{Change, Graded, Hurdle, Line, Question, Report, Row};
+use grading::{Change, DifficultStep, Graded, Line, Question, Report, Row};
 use locale::{Language, say};
 use std::io::Write;
 
@@ -82,7 +82,7 @@ pub(super) fn trail(out: &mut impl Write, row: &Row) -> Result<()> {
     Ok(writeln!(out)?)
 }
 
-fn hurdle(out: &mut impl Write, hurdle: &Hurdle<'_>) -> Result<()> {
+fn hurdle(out: &mut impl Write, hurdle: &DifficultStep<'_>) -> Result<()> {
     let heading = hurdle.heading;
     let headline = match hurdle.stopped {
         0 => say!("enxame.grade.stumbled", count = hurdle.stumbled, heading),

@@ -1,4 +1,4 @@
-//! Tells what copies of the lab have found: a recovery from a dead end, or that waiting is enough.
+//! Prints what a search on copies of the lab found: a recovery, or that waiting is enough.
 
 use super::prose::{Row, Style, said};
 use super::session::{Session, written};

@@ -1,5 +1,5 @@
 //! `enxame check --on`: types the first solution of each step. Real machines cannot be copied, so
-//! other solutions and wrong ways are left to the simulator's validation.
+//! only the simulator validates other solutions and wrong attempts.
 
 use super::{Class, Options, Plan};
 use crate::report::{Format, Report};

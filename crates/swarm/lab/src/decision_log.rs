@@ -1,4 +1,4 @@
-//! The trace: what was decided and done, typed, for transcripts, the picture and "why?".
+//! The typed log of what the machines decided and did, for transcripts, the map and "why?".
 
 use crate::{Fault, Machine};
 use node::Note;

@@ -3,7 +3,7 @@
 use crate::{Machine, RequestId};
 use api::Timestamp;
 use engine::FetchReply;
-use node::Alarm;
+use node::Timer;
 use node::wire::{Broken, Wire};
 use os::NetAnswer;
 use support::snapshot::{Load, Save};
@@ -16,7 +16,7 @@ pub(crate) enum Event {
     /// A message did not arrive, and its sender notices.
     Undelivered { from: Machine, to: Machine, wire: Wire, why: Broken },
     /// A node wanted to be reminded of something, in that life of its daemon.
-    Alarm { machine: Machine, boot: u32, alarm: Alarm },
+    Timer { machine: Machine, boot: u32, alarm: Timer },
     /// Engine, agent or leader have something due.
     Wake { machine: Machine },
     /// The network's answer to a program of a container.

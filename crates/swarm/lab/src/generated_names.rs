@@ -1,5 +1,5 @@
-//! What drawn names mean. A person copies ids and generated names from the screen; another release
-//! of the lab draws others, and what was typed must find the same thing there.
+//! Resolves generated ids and names. A student copies them from the screen, and a later release may
+//! generate others. The typed command must still find the same object.
 
 use crate::lab::Lab;
 use crate::{ContainerView, Machine, SwarmView};

@@ -1,23 +1,23 @@
-//! WORLD: machines, the network between them, the clock; the only owner of both.
+//! The simulated cluster: its machines, the network between them, and the clock.
 //!
 //! | | |
 //! |---|---|
 //! | holds | one [`Lab`]: every machine (a [`node::Node`]), one event queue |
 //! | takes | requests to a machine's daemon, requests through the mesh, faults, time |
-//! | gives | answers, replies, a [`View`], a trace, a digest |
+//! | gives | answers, replies, a [`View`], a decision log, request traces |
 //!
 //! Everything in here is a value: clone it, save it, compare it. Nothing happens but in
 //! [`Lab::step`], one event at a time, in the order of (instant, order of scheduling).
 //!
-//! One machine acts at a time (`around.rs`). What a lossy link loses is sent again as TCP does, so
-//! it comes late.
+//! One machine acts at a time (`node_context.rs`). What a lossy link loses is sent again as TCP
+//! does, so it comes late.
 //!
 //! The view is kept up to date piece by piece (`build_view.rs`). Whatever `machine_view` reads
 //! there, `shows` must compare, or it goes stale. A save holds only the view's revision, and what
 //! was last seen of a swarm whose managers are all down. A load makes the rest, and the fuzzer
 //! compares.
 //!
-//! **Invariant:** a machine changes only by its own methods, which [`node::NodeContext`] surrounds.
+//! **Invariant:** a machine changes only by its own methods, which get a [`node::NodeContext`].
 
 mod address_owner;
 mod build_view;

@@ -1,4 +1,4 @@
-//! The world around one node while it acts.
+//! Gives the acting node its clock, network and clients.
 
 use crate::decision_log::TraceEvent;
 use crate::event::Event;
@@ -8,7 +8,7 @@ use api::{ClusterId, ContainerId, Timestamp};
 use engine::registry::Question;
 use node::mesh::Neighbour;
 use node::wire::{Broken, Wire};
-use node::{Alarm, Node, NodeContext, Note, Reach, SwarmNode};
+use node::{Node, NodeContext, Note, Reach, SwarmNode, Timer};
 use os::NetRequest;
 use sim::{Fate, Host, Span, Time};
 use support::Rc;
@@ -21,7 +21,7 @@ const REFUSED_US: u64 = 1_000;
 const SPREAD_US: (u64, u64) = (150_000, 450_000);
 
 /// The lab without the machine that acts.
-pub(crate) struct Around<'l> {
+pub(crate) struct LabContext<'l> {
     pub(crate) lab: &'l mut Lab,
     machine: Machine,
 }
@@ -31,7 +31,7 @@ impl Lab {
     pub(crate) fn act<R>(
         &mut self,
         machine: Machine,
-        act: impl FnOnce(&mut Node, &mut Around<'_>) -> R,
+        act: impl FnOnce(&mut Node, &mut LabContext<'_>) -> R,
     ) -> Option<R> {
         self.looked.touch(machine);
         self.note_data_port(machine);
@@ -42,7 +42,7 @@ impl Lab {
     pub(crate) fn act_raft<R>(
         &mut self,
         machine: Machine,
-        act: impl FnOnce(&mut Node, &mut Around<'_>) -> R,
+        act: impl FnOnce(&mut Node, &mut LabContext<'_>) -> R,
     ) -> Option<R> {
         self.looked.touch_raft(machine);
         self.act_unseen(machine, act)
@@ -51,10 +51,10 @@ impl Lab {
     fn act_unseen<R>(
         &mut self,
         machine: Machine,
-        act: impl FnOnce(&mut Node, &mut Around<'_>) -> R,
+        act: impl FnOnce(&mut Node, &mut LabContext<'_>) -> R,
     ) -> Option<R> {
         let mut node = self.take(machine)?;
-        let done = act(Rc::get_mut(&mut node)?, &mut Around { lab: self, machine });
+        let done = act(Rc::get_mut(&mut node)?, &mut LabContext { lab: self, machine });
         self.put(machine, node);
         Some(done)
     }
@@ -111,13 +111,13 @@ impl Lab {
     }
 }
 
-impl Around<'_> {
+impl LabContext<'_> {
     fn me(&self) -> Host {
         Host(self.machine.0)
     }
 }
 
-impl NodeContext for Around<'_> {
+impl NodeContext for LabContext<'_> {
     fn now(&self) -> Timestamp {
         self.lab.now
     }
@@ -126,8 +126,8 @@ impl NodeContext for Around<'_> {
         self.lab.number()
     }
 
-    fn alarm(&mut self, after_us: u64, boot: u32, alarm: Alarm) {
-        self.lab.after(after_us, Event::Alarm { machine: self.machine, boot, alarm });
+    fn alarm(&mut self, after_us: u64, boot: u32, alarm: Timer) {
+        self.lab.after(after_us, Event::Timer { machine: self.machine, boot, alarm });
     }
 
     fn send(&mut self, to: Machine, wire: Wire) -> Result<(), Wire> {

@@ -1,4 +1,4 @@
-//! Raft messages on their way, for the picture of an election or a commit.
+//! Raft messages in flight, for the picture of an election or a commit.
 //!
 //! Nothing here influences the world; the queue is only read.
 

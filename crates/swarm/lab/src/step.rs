@@ -5,7 +5,7 @@ use crate::event::Event;
 use crate::lab::Lab;
 use api::{ClusterId, Timestamp};
 use node::wire::{Broken, Wire};
-use node::{Alarm, Node, RAFT_TIMEOUT_US};
+use node::{Node, RAFT_TIMEOUT_US, Timer};
 use sim::Host;
 
 /// Calls between daemons, but for raft's, are given up after so long.
@@ -27,12 +27,12 @@ impl Lab {
                 self.act(from, |node, cx| node.undelivered(cx, to, wire, why));
                 self.drain(from);
             }
-            Event::Alarm { machine, boot, alarm: Alarm::Tick } => {
+            Event::Timer { machine, boot, alarm: Timer::Tick } => {
                 if self.act_raft(machine, |node, cx| node.tick(cx, boot)) == Some(true) {
                     self.drain(machine);
                 }
             }
-            Event::Alarm { machine, boot, alarm } => {
+            Event::Timer { machine, boot, alarm } => {
                 let start_us = self.daemon_start_us;
                 self.act(machine, |node, cx| node.ring(cx, boot, alarm, start_us));
                 self.drain(machine);
@@ -83,7 +83,7 @@ impl Lab {
             }
             Event::Http { from, to, request } => self.lose_on_cable(*request, *from, *to),
             Event::Undelivered { .. }
-            | Event::Alarm { .. }
+            | Event::Timer { .. }
             | Event::Net { .. }
             | Event::CallBack { .. }
             | Event::Registry { .. }
@@ -235,10 +235,10 @@ fn frozen_target(event: &Event) -> Option<Machine> {
     match event {
         Event::Wire { to, .. } | Event::Http { to, .. } => Some(*to),
         Event::Undelivered { from, .. } | Event::HttpLost { from, .. } => Some(*from),
-        Event::Alarm { alarm: Alarm::Retry { .. } | Alarm::Deadline { .. }, .. }
+        Event::Timer { alarm: Timer::Retry { .. } | Timer::Deadline { .. }, .. }
         | Event::CallBack { .. }
         | Event::Request { .. } => None,
-        Event::Alarm { machine, .. }
+        Event::Timer { machine, .. }
         | Event::Wake { machine }
         | Event::Net { machine, .. }
         | Event::Registry { machine, .. } => Some(*machine),

@@ -1,8 +1,8 @@
-//! What a node needs of the world around it: time, a network, and somebody to answer to.
+//! What a node needs from outside: a clock, a network and its clients.
 
 use crate::mesh::Neighbour;
 use crate::wire::{Broken, Wire};
-use crate::{Alarm, Node, Note, SwarmNode};
+use crate::{Node, Note, SwarmNode, Timer};
 use api::{ApiError, ClusterId, ContainerId, Item, Response, Timestamp};
 use engine::registry::Question;
 use os::{HttpOutcome, NetRequest};
@@ -56,7 +56,7 @@ pub trait NodeContext {
     fn number(&mut self) -> u64;
 
     /// Hands the alarm to [`Node::ring`] after so many microseconds, with the same `boot`.
-    fn alarm(&mut self, after_us: u64, boot: u32, alarm: Alarm);
+    fn alarm(&mut self, after_us: u64, boot: u32, alarm: Timer);
 
     /// Sends a message. Returns it as the error if it will not arrive.
     fn send(&mut self, to: Machine, wire: Wire) -> Result<(), Wire>;

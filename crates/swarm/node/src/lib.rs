@@ -1,4 +1,4 @@
-//! NODE: one machine's daemon: its engine, its agent, and, on a manager, its part in raft.
+//! One machine's daemon: its engine, its agent and, on a manager, its part in raft.
 //!
 //! | module | what it is |
 //! |---|---|
@@ -10,8 +10,8 @@
 //! | [`wire`], [`receive`] | messages between daemons, and what each leads to |
 //! | [`context`] | what a node needs of its surroundings |
 //!
-//! A [`Node`] is plain data. Its methods take the world as [`NodeContext`]: they can send, set an
-//! alarm, answer a client and note a decision.
+//! A [`Node`] is plain data. Its methods take a [`NodeContext`]: they can send, set a
+//! timer, answer a client and note a decision.
 //!
 //! **Invariant:** a node never sees another node's memory. It knows of others what messages told
 //! it. Gossip and `docker info` take a shortcut, and ask the [`NodeContext`] who is there.
@@ -44,5 +44,5 @@ pub use node::{News, Node};
 pub use note::Note;
 pub use starts::Starts;
 pub use state::{Manager, Peer, SwarmNode, host_of, port_of};
-pub use timer::{Alarm, SwarmStep};
+pub use timer::{SwarmStep, Timer};
 pub use transport::{RAFT_TIMEOUT_US, RESEND_US};

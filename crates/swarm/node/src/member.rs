@@ -12,7 +12,7 @@
 use crate::daemon::texts;
 use crate::state::Manager;
 use crate::wire::{Command, RaftMessage, Rpc, Wire};
-use crate::{Alarm, Machine, Node, NodeContext, Note};
+use crate::{Machine, Node, NodeContext, Note, Timer};
 use api::dispatch::{LogLine, ToAgent};
 use api::{ApiError, ControlResponse, JoinResponse, NodeId, Timestamp, Version};
 use manager::{Leader, Members};
@@ -71,7 +71,7 @@ impl Node {
             }
         }
         self.ticks = Some(boot);
-        self.after(cx, TICK_US, Alarm::Tick);
+        self.after(cx, TICK_US, Timer::Tick);
         hands_over || !self.only_speaks(cx)
     }
 
@@ -92,7 +92,7 @@ impl Node {
         let phase = self.rng.stream("tick").range(0, TICK_US);
         if self.ticks != Some(self.boot) {
             self.ticks = Some(self.boot);
-            self.after(cx, phase, Alarm::Tick);
+            self.after(cx, phase, Timer::Tick);
         }
     }
 

@@ -11,7 +11,7 @@ use crate::daemon::texts;
 use crate::member::raft_id;
 use crate::state::{ConfWork, Manager, member_context, read_context};
 use crate::wire::{Broken, Rpc, Wire};
-use crate::{Alarm, Node, NodeContext, Note, SwarmStep, address};
+use crate::{Node, NodeContext, Note, SwarmStep, Timer, address};
 use api::{ApiError, Code};
 use manager::RaftRequest;
 use raft::ConfChange;
@@ -41,7 +41,7 @@ impl Node {
                 });
                 let question = Question { about: About::Probe, asked: None };
                 self.questions.insert(probe, question);
-                self.after(cx, PROBE_US, Alarm::Deadline { rpc: probe });
+                self.after(cx, PROBE_US, Timer::Deadline { rpc: probe });
                 let request = Box::new(api::JoinRequest::Health);
                 let wire = Wire::Join { rpc: probe, origin: self.machine, proxied: true, request };
                 self.send_to(cx, &addr, wire);
@@ -210,7 +210,7 @@ impl Node {
         let orphans = manager.step_down();
         manager.raft = None;
         self.leadership_lost(cx, orphans);
-        self.after(cx, REJOIN_US, Alarm::Swarm(SwarmStep::Rejoin));
+        self.after(cx, REJOIN_US, Timer::Swarm(SwarmStep::Rejoin));
     }
 
     /// Joins raft as a new member. The node got no worker's certificate after its removal, so it

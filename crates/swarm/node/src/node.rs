@@ -5,7 +5,7 @@ use crate::mesh::{Mesh, Neighbour};
 use crate::state::SwarmNode;
 use crate::swarm::JOIN_TIMEOUT_US;
 use crate::wire::{Rpc, Wire};
-use crate::{Alarm, CallId, Machine, MachineConfig, Manager, NodeContext, Note, Reach, SwarmStep};
+use crate::{CallId, Machine, MachineConfig, Manager, NodeContext, Note, Reach, SwarmStep, Timer};
 use api::{ClusterId, ContainerId, LocalNodeState, NodeId, Request, Timestamp};
 use engine::{Engine, FetchReply, MachineFacts};
 use litemap::LiteMap;
@@ -230,34 +230,34 @@ impl Node {
     }
 
     /// Sets an alarm for the present life of the daemon.
-    pub(crate) fn after(&self, cx: &mut dyn NodeContext, us: u64, alarm: Alarm) {
+    pub(crate) fn after(&self, cx: &mut dyn NodeContext, us: u64, alarm: Timer) {
         cx.alarm(us, self.boot, alarm);
     }
 
-    /// Handles an alarm that is due, except [`Alarm::Tick`], which goes to [`Node::tick`].
+    /// Handles an alarm that is due, except [`Timer::Tick`], which goes to [`Node::tick`].
     /// `start_us` replaces the drawn time that a daemon takes to start.
     pub fn ring(
         &mut self,
         cx: &mut dyn NodeContext,
         boot: u32,
-        alarm: Alarm,
+        alarm: Timer,
         start_us: Option<u64>,
     ) {
         if boot != self.boot {
             return;
         }
         match alarm {
-            Alarm::Tick => {}
-            Alarm::Retry { rpc } => self.route_control(cx, rpc, false),
-            Alarm::Deadline { rpc } => self.deadline(cx, rpc),
-            Alarm::Swarm(step) => {
+            Timer::Tick => {}
+            Timer::Retry { rpc } => self.route_control(cx, rpc, false),
+            Timer::Deadline { rpc } => self.deadline(cx, rpc),
+            Timer::Swarm(step) => {
                 if self.daemon_up() {
                     self.swarm_step(cx, step);
                 }
             }
-            Alarm::PeerLost { peer, since } => self.peer_lost(cx, peer, since),
-            Alarm::PeerFound { peer } => self.peer_found(cx, peer),
-            Alarm::DaemonUp => self.begin_daemon(cx, start_us),
+            Timer::PeerLost { peer, since } => self.peer_lost(cx, peer, since),
+            Timer::PeerFound { peer } => self.peer_found(cx, peer),
+            Timer::DaemonUp => self.begin_daemon(cx, start_us),
         }
     }
 
@@ -403,7 +403,7 @@ impl Node {
         self.boot += 1;
         self.mesh = Rc::default();
         self.starts.last = cx.now();
-        self.after(cx, 0, Alarm::DaemonUp);
+        self.after(cx, 0, Timer::DaemonUp);
     }
 
     fn begin_daemon(&mut self, cx: &mut dyn NodeContext, start_us: Option<u64>) {
@@ -412,7 +412,7 @@ impl Node {
         }
         if self.engine.is_stopping() {
             // systemd starts a daemon only when the previous one has ended.
-            self.after(cx, STOPPING_US, Alarm::DaemonUp);
+            self.after(cx, STOPPING_US, Timer::DaemonUp);
             return;
         }
         if let Some(why) = self.engine.start_refusal(self.finds_swarm()) {
@@ -446,7 +446,7 @@ impl Node {
         let starts = |n: &SwarmNode| n.agent.is_some() && n.state != LocalNodeState::Error;
         self.opening = self.swarm.as_ref().is_some_and(starts);
         if self.opening {
-            self.after(cx, JOIN_TIMEOUT_US, Alarm::Swarm(SwarmStep::Open));
+            self.after(cx, JOIN_TIMEOUT_US, Timer::Swarm(SwarmStep::Open));
         }
     }
 

@@ -1,4 +1,4 @@
-//! What a daemon does with a message of another daemon, and with one that did not arrive.
+//! Handles messages from other daemons, and messages that could not be delivered.
 
 use crate::calls::About;
 use crate::member::{Asked, Caller};

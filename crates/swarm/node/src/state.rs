@@ -249,7 +249,7 @@ impl Manager {
 
     /// The address of a member of raft.
     #[must_use]
-    pub fn addr_of(&self, raft_id: u64) -> Option<&str> {
+    pub(crate) fn addr_of(&self, raft_id: u64) -> Option<&str> {
         match self.raft.as_ref()?.membership().members.get(&raft_id) {
             // This runs for every message, so it skips `read_context`, which also parses the node's
             // id.

@@ -18,7 +18,7 @@ use crate::member::{draw, raft_config};
 use crate::node::News;
 use crate::state::{Entering, Manager, Stopped, SwarmNode, description, member_context};
 use crate::wire::{Broken, Raft, Rpc, Wire};
-use crate::{Alarm, CallId, Node, NodeContext, Note, SwarmStep};
+use crate::{CallId, Node, NodeContext, Note, SwarmStep, Timer};
 use api::dispatch::{Certificate, ToAgent};
 use api::{
     ApiError, ClusterId, Code, Digest, Issuance, JoinRequest, JoinResponse, LocalNodeState, NodeId,
@@ -189,7 +189,7 @@ impl Node {
             ..SwarmNode::new()
         });
         self.ask_certificate(cx);
-        self.after(cx, JOIN_TIMEOUT_US, Alarm::Swarm(SwarmStep::JoinTimeout));
+        self.after(cx, JOIN_TIMEOUT_US, Timer::Swarm(SwarmStep::JoinTimeout));
         Ok(())
     }
 
@@ -236,7 +236,7 @@ impl Node {
         self.show_tls();
         self.follow_ingress();
         if renew {
-            self.after(cx, RENEW_US, Alarm::Swarm(SwarmStep::Renew));
+            self.after(cx, RENEW_US, Timer::Swarm(SwarmStep::Renew));
         }
     }
 
@@ -344,7 +344,7 @@ impl Node {
         if swarm.manager.is_some() {
             self.removed_from_raft(cx);
         }
-        self.after(cx, after, Alarm::Swarm(SwarmStep::Left));
+        self.after(cx, after, Timer::Swarm(SwarmStep::Left));
         for manager in managers {
             self.ask(cx, &manager, About::Leaving, JoinRequest::Health);
         }
@@ -357,7 +357,7 @@ impl Node {
         // Containers that are slow to stop delay the leave.
         let of_task = |c: &api::ContainerSummary| c.labels.contains_key("com.docker.swarm.task");
         if self.engine.summaries().iter().any(of_task) {
-            self.after(cx, 100_000, Alarm::Swarm(SwarmStep::Left));
+            self.after(cx, 100_000, Timer::Swarm(SwarmStep::Left));
             return;
         }
         self.leave_mesh(cx);

@@ -7,7 +7,7 @@ use support::snapshot::{Load, Save};
 
 /// A timer of a node, named by what is to be done when it rings.
 #[derive(Clone, Debug, PartialEq, Save, Load)]
-pub enum Alarm {
+pub enum Timer {
     /// Raft's clock ticks.
     Tick,
     /// A waiting control call looks for a leader again.

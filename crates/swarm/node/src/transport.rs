@@ -15,7 +15,7 @@
 
 use crate::state::{Manager, Peer, SwarmNode};
 use crate::wire::{Broken, RaftMessage, Wire};
-use crate::{Alarm, Machine, Node, NodeContext, Reach, SwarmStep, host_of, port_of};
+use crate::{Machine, Node, NodeContext, Reach, SwarmStep, Timer, host_of, port_of};
 use api::{NodeId, Timestamp};
 
 /// A send that gets no answer is noticed after this time (SwarmKit's send timeout).
@@ -254,7 +254,7 @@ impl Node {
             }
             at - now.0
         };
-        self.after(cx, wait, Alarm::Swarm(SwarmStep::Resend(to)));
+        self.after(cx, wait, Timer::Swarm(SwarmStep::Resend(to)));
     }
 
     /// Makes TCP's next attempt. An acknowledgement or a reset both end the stall; without an

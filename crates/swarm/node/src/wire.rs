@@ -137,7 +137,7 @@ impl Wire {
 
     /// Whether it is a call that shares raft's connection between two managers.
     #[must_use]
-    pub const fn between_managers(&self) -> bool {
+    pub(crate) const fn between_managers(&self) -> bool {
         matches!(
             self,
             Self::Control { .. }

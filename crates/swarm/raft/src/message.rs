@@ -82,7 +82,7 @@ pub struct Reject {
 
 impl<C, S> Body<C, S> {
     /// Whether it answers something; answers of strangers are refused.
-    pub fn is_response(&self) -> bool {
+    pub(crate) fn is_response(&self) -> bool {
         match self {
             Self::AppendResponse { .. } | Self::HeartbeatResponse | Self::VoteResponse { .. } => {
                 true

@@ -72,7 +72,7 @@ impl Identity {
 
     /// Like [`Self::of`], for a caller that has skimmed the text already.
     #[must_use]
-    pub fn of_skimmed(text: &str, Skimmed { header, steps }: &Skimmed) -> Self {
+    pub(crate) fn of_skimmed(text: &str, Skimmed { header, steps }: &Skimmed) -> Self {
         Self {
             id: header.id.clone(),
             title: plain_identity(&header.title),

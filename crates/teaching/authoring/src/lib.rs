@@ -1,8 +1,8 @@
-//! AUTHORING: what a teacher needs to make a lesson and to look through a class's work.
+//! The tools with which a teacher writes, validates and publishes lessons.
 //!
 //! | folder | from | to |
 //! |---|---|---|
-//! | [`lint`] | a lesson's text | the slips that show without playing it |
+//! | [`lint`] | a lesson's text | the mistakes that show without playing it |
 //! | [`validation`] | a lesson | what fails when it is played, at the line to change |
 //! | [`readiness`] | a lesson's text | the errors of both, which keep it from being handed out |
 //! | [`routes`] | a course and its lessons | what a route uses before it has explained it |
@@ -10,8 +10,8 @@
 //! | [`recorder`] | what a teacher did in a lab | sentences to tick, and then a lesson |
 //! | `draft` | an id, or a lesson's text | a lesson to change: [`skeleton`], [`Recipe`] |
 //! | `import` | a page of a course | a lesson, and what could not become one: [`Importer`] |
-//! | `foreign` | a command of a course's page | the same for this lab's names: [`Translator`] |
-//! | `paper` | a lesson | the same to read on paper: [`markdown`], [`html`]; or as [`pages`] |
+//! | `page_commands` | a command of a course's page | the same for this lab's names: [`Translator`] |
+//! | `printout` | a lesson | a printable form: [`markdown`], [`html`]; or as [`pages`] |
 //! | [`identity`] | two texts | whether they are versions of one lesson |
 //! | [`name_collision`] | a lesson that is named like one of ours | whether it is another lesson |
 //! | [`publish`] | a course's file and its lessons | what students get of them |
@@ -23,8 +23,8 @@
 //! program call the same ones.
 //!
 //! An author's findings come in three layers. `Lesson::read` refuses only what cannot be played.
-//! `advice` adds slips in spite of which the page opens a lesson, so a stricter rule never locks a
-//! stored work out. `validation` plays the lesson.
+//! `lint` adds warnings that do not keep the page from opening a lesson, so a stricter rule never
+//! locks a stored work out. `validation` plays the lesson.
 
 pub mod archive;
 pub mod draft;

@@ -1,5 +1,5 @@
-//! Finds works that come from one another. Nothing here can know who typed: such works are named,
-//! and a person asks.
+//! Finds works that derive from one another. Files cannot show who typed, so such works are only
+//! reported to the teacher.
 
 use super::Row;
 use super::names::Name;

@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 
 /// A step at which students stopped or stumbled.
 #[derive(Clone, Debug, Default)]
-pub struct Hurdle<'r> {
+pub struct DifficultStep<'r> {
     /// The step's heading.
     pub heading: &'r str,
     /// For so many students it is the first step that they did not pass.
@@ -19,7 +19,7 @@ pub struct Hurdle<'r> {
     errors: Tally<String>,
 }
 
-impl Hurdle<'_> {
+impl DifficultStep<'_> {
     /// The sentences below the step's heading. That heading counts those who stopped, or else
     /// those who stumbled.
     #[must_use]
@@ -64,10 +64,10 @@ impl Hurdle<'_> {
 impl Sheet<'_> {
     /// The steps at which students had trouble. Those that stopped the most come first.
     #[must_use]
-    pub fn hurdles(&self) -> Vec<Hurdle<'_>> {
-        let mut hurdles: Vec<Hurdle<'_>> = Vec::new();
+    pub fn hurdles(&self) -> Vec<DifficultStep<'_>> {
+        let mut hurdles: Vec<DifficultStep<'_>> = Vec::new();
         for (step, heading) in self.first.headings.iter().enumerate() {
-            let mut hurdle = Hurdle { heading, ..Hurdle::default() };
+            let mut hurdle = DifficultStep { heading, ..DifficultStep::default() };
             for row in &self.rows {
                 hurdle.add(row, step);
             }

@@ -24,7 +24,7 @@ pub(crate) enum Wait {
 
 /// Follows a replay behind its last input.
 #[derive(Debug)]
-pub(crate) struct Tail {
+pub(crate) struct IdleTime {
     /// How many steps the student saw end. This only decides how long to wait, and earns nothing.
     claimed: Option<usize>,
     /// Whether the replay has the checks that the student had.
@@ -33,7 +33,7 @@ pub(crate) struct Tail {
     calm_since: Option<Timestamp>,
 }
 
-impl Tail {
+impl IdleTime {
     pub(crate) fn new(work: &Work, is_own_text: bool) -> Self {
         Self { claimed: work.passed.map(|steps| steps as usize), is_own_text, calm_since: None }
     }

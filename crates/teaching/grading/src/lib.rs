@@ -35,7 +35,7 @@ mod text;
 mod text_versions;
 
 pub use activity::{Trail, TrailLine, TrailStep};
-pub use difficult_steps::Hurdle;
+pub use difficult_steps::DifficultStep;
 pub use grade::{Graded, Remark, StepGrade};
 pub use identity::is_same_student;
 pub use inputs::is_work;
@@ -52,7 +52,7 @@ use authoring::name_collision::Course;
 use inputs::Inputs;
 use locale::Language;
 use replay_cache::{Job, Results, Running};
-use resolved::Settled;
+use resolved::Resolved;
 use text::{Origin, Text};
 
 /// A class that is being graded. It keeps its replays when files or answers are added.
@@ -63,7 +63,7 @@ pub struct Class {
     /// The files that the teacher has named as current versions.
     current: Vec<String>,
     /// None after a change.
-    settled: Option<Settled>,
+    settled: Option<Resolved>,
     results: Results,
     /// The replays that are still to be made. The last one comes next.
     queue: Vec<Job>,
@@ -137,7 +137,7 @@ impl Class {
     fn missing_jobs(&mut self, course: Course<'_>) -> Vec<Job> {
         let settled = self.settled.get_or_insert_with(|| {
             self.inputs.refuse_folders_without_work();
-            Settled::new(&self.inputs, &self.answers, &self.current, course)
+            Resolved::new(&self.inputs, &self.answers, &self.current, course)
         });
         settled.missing_jobs(&self.inputs, &self.results)
     }
@@ -182,7 +182,7 @@ impl Class {
     /// Makes the replays that are still missing, and grades the class.
     pub fn report(&mut self, course: Course<'_>) -> Report {
         while self.step(course) {}
-        let report = |settled: &Settled| settled.report(&self.inputs, &self.results, course);
+        let report = |settled: &Resolved| settled.report(&self.inputs, &self.results, course);
         self.settled.as_ref().map(report).unwrap_or_default()
     }
 }

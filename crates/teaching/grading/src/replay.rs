@@ -3,7 +3,7 @@
 use super::grade::Graded;
 use super::limit::{Allowance, Limit};
 use super::row::headings;
-use crate::idle_time::{Tail, Wait};
+use crate::idle_time::{IdleTime, Wait};
 use api::{SECOND_US, Timestamp};
 use lesson::Lesson;
 use lesson::playthrough::StepJournal;
@@ -40,15 +40,15 @@ pub(crate) struct Outcome {
 
 /// A replay with what ends it early.
 #[derive(Debug)]
-pub(crate) struct Recount {
+pub(crate) struct WorkReplay {
     replay: Replay,
     limit: Limit,
     limit_with_loops: Limit,
     allowance: Allowance,
-    tail: Tail,
+    tail: IdleTime,
 }
 
-impl Recount {
+impl WorkReplay {
     pub(crate) fn new(
         work: &Work,
         lesson: &Lesson,
@@ -59,7 +59,7 @@ impl Recount {
             limit: Limit::default(),
             limit_with_loops: Limit::with_loops(),
             allowance: Allowance::default(),
-            tail: Tail::new(work, is_own_text),
+            tail: IdleTime::new(work, is_own_text),
         })
     }
 

@@ -7,7 +7,7 @@ use super::owners::Signature;
 use super::people::Sender;
 use super::sources::Edition;
 use super::text::Text;
-use crate::replay::{Outcome, Recount};
+use crate::replay::{Outcome, WorkReplay};
 use crate::text_versions::Plan;
 use lesson::format::exam;
 use lesson::work::{Student, Work};
@@ -44,7 +44,7 @@ pub(crate) type Results = BTreeMap<JobKey, Result<Outcome, String>>;
 #[derive(Debug)]
 pub(crate) struct Running {
     work: Work,
-    recount: Recount,
+    recount: WorkReplay,
 }
 
 impl Running {
@@ -59,7 +59,7 @@ impl Running {
             work.now = work.now.saturating_add(patience_ms.saturating_mul(1000));
         }
         let recount =
-            Recount::new(&work, &lesson, job.key.is_own_text).map_err(|it| it.to_string())?;
+            WorkReplay::new(&work, &lesson, job.key.is_own_text).map_err(|it| it.to_string())?;
         Ok(Self { work, recount })
     }
 

@@ -1,4 +1,5 @@
-//! Whose each work is and which text grades it, as far as the files and the answers tell.
+//! The owner of each work and the text that grades it, as far as the files and the teacher's
+//! answers tell.
 
 use super::gradebook::{Attempt, Gradebook};
 use super::inputs::{Inputs, Submission};
@@ -11,7 +12,7 @@ use super::sources::{Edition, Source, Sources};
 use super::text::Origin;
 use crate::copied_work::{self, Likeness};
 use crate::replay_cache::{Count, Job, Results};
-use crate::text_versions::{Family, Plan, Use};
+use crate::text_versions::{Plan, TextVersions, Use};
 use authoring::name_collision::Course;
 use lesson::Lesson;
 use locale::Language;
@@ -21,7 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 type Planned = Result<Option<Plan>, String>;
 
 #[derive(Debug)]
-pub(crate) struct Settled {
+pub(crate) struct Resolved {
     roll: Roll,
     /// One for each submission.
     plans: Vec<Planned>,
@@ -30,7 +31,7 @@ pub(crate) struct Settled {
     optional: Vec<String>,
 }
 
-impl Settled {
+impl Resolved {
     /// `current` names the files that the teacher has called current.
     pub(crate) fn new(
         inputs: &Inputs,
@@ -66,7 +67,8 @@ impl Settled {
                 student: &roll.senders[*place].name,
             };
             let uses = works.iter().map(used).collect();
-            let family = Family::new(given, built_in, uses, |text| current.contains(&text.file));
+            let family =
+                TextVersions::new(given, built_in, uses, |text| current.contains(&text.file));
             let decision = family.decide(&mut interview);
             for ((place, _), plan) in works.iter().zip(decision.plans) {
                 plans[*place] = plan.map(Some);

@@ -1,4 +1,4 @@
-//! What the path of a handed-in file tells: whose it is, and whether it is meant as a work.
+//! Reads the path of a submitted file: whose it is, and whether it is meant to be a work.
 
 /// Moodle names a student's folder, or file, `NAME_NUMBER_assignsubmission_…`.
 const MOODLE: &str = "_assignsubmission_";

@@ -78,7 +78,7 @@ enum Match {
 }
 
 /// The texts with one `id`.
-pub(crate) struct Family<'c> {
+pub(crate) struct TextVersions<'c> {
     /// Those that grade. The ones that the teacher has named as current come first.
     trusted: Vec<Arc<Text>>,
     submitted: Vec<Arc<Text>>,
@@ -97,7 +97,7 @@ pub(crate) struct Decision {
     pub(crate) optional: Vec<String>,
 }
 
-impl<'c> Family<'c> {
+impl<'c> TextVersions<'c> {
     pub(crate) fn new(
         given: Vec<Arc<Text>>,
         built_in: Vec<Arc<Text>>,

@@ -1,9 +1,8 @@
-//! TEACHING: lesson file → steps → checks → feedback → progress.
+//! Lessons: their file format, checks, feedback and saved work.
 //!
 //! The crate reads lesson files, judges their conditions on a simulated cluster, and says in the
 //! lesson's language what is still missing. A [`Playthrough`] plays a [`Lesson`], and a [`History`]
-//! adds undo to it. The page, `enxame play`, the validations and the grades all use these two, and
-//! so can your program:
+//! adds undo to it. The page, `enxame play`, validation and grading all use these two:
 //!
 //! ```
 //! use lesson::{History, Lesson, Playthrough, Script};
@@ -47,7 +46,7 @@
 //! |---|---|
 //! | [`story`] | tells the way of a request |
 //! | [`script`] | turns a transcript into inputs and waits |
-//! | [`checks`] | what a check can assert, and whether that is true of a world |
+//! | [`checks`] | what a check can assert, and whether that is true of a cluster |
 //! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
 //! | [`coaching`] | explains errors, waits and check lines, with or without a lesson |
 //! | [`player`] | follows a lesson beside a workbench: which step, what is met, what to say |

@@ -1,4 +1,4 @@
-//! Files: questions that a host answers with its own tree through [`serve`].
+//! The shell's file requests, which a host answers from its own tree with [`serve`].
 //!
 //! Whole file tools (`ls`, `cp`, `rm` …) run inside one question: a tree answers at once, so
 //! nothing of them ever waits.

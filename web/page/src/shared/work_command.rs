@@ -1,4 +1,4 @@
-//! Orders about the works that are kept, and about whose they are.
+//! Commands about saved works and their owners.
 
 use super::Intent;
 use crate::storage::rule::Summary;

@@ -1,4 +1,4 @@
-//! Puts files that a person has handed in on a machine.
+//! Puts uploaded files on a machine.
 
 use super::OpenLab;
 use authoring::file_import::{self, Handed};

@@ -14,7 +14,7 @@ use crate::host;
 use api::Timestamp;
 use lab::RequestId;
 use lesson::coaching::file_error::FileError;
-use lesson::playthrough::{Cause, Witness};
+use lesson::playthrough::{Cause, Observer};
 use lesson::work::{TimedInput, UserInput};
 use lesson::{Forecast, Happened, LabWord, Playthrough};
 use rehearsal::strip::EventKind;
@@ -81,7 +81,7 @@ pub(super) struct Transient {
     pub(super) is_traffic_shown: bool,
 }
 
-impl Witness for Watcher {
+impl Observer for Watcher {
     type Memory = BranchLog;
 
     fn memory(&self) -> BranchLog {

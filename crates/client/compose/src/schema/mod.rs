@@ -10,7 +10,7 @@ pub(crate) mod objections;
 pub(crate) mod validate;
 
 /// The latest version of the format, `3.LATEST`.
-pub const LATEST: u8 = 13;
+pub(crate) const LATEST: u8 = 13;
 
 /// The latest version that `docker stack` of a release reads.
 #[must_use]
@@ -19,13 +19,13 @@ pub fn latest(release: api::Release) -> u8 {
 }
 
 /// The Compose Specification as `docker-compose` 1.29 knows it.
-pub const STANDALONE: u8 = LATEST + 1;
+pub(crate) const STANDALONE: u8 = LATEST + 1;
 
 /// The Compose Specification as `docker compose` 2.21 knows it.
 pub const PLUGIN: u8 = STANDALONE + 1;
 
 /// The Compose Specification as `docker compose` 5.5 knows it.
-pub const PLUGIN_5: u8 = PLUGIN + 1;
+pub(crate) const PLUGIN_5: u8 = PLUGIN + 1;
 
 /// JSON's kinds of values, named as docker's errors name them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

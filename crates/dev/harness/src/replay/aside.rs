@@ -116,7 +116,7 @@ impl Sieve {
 
     /// The rule that accounts for the whole difference between a step and its replay.
     #[must_use]
-    pub fn rule_for(&self, step: &Step, shown: &Shown) -> Option<Rule> {
+    pub(crate) fn rule_for(&self, step: &Step, shown: &Shown) -> Option<Rule> {
         if self.kernel.is_match(&step.cmd) {
             return Some(Rule::Kernel);
         }

@@ -139,7 +139,7 @@ impl Yardstick {
 
     /// The comparable items of a screen.
     #[must_use]
-    pub fn normalise(&self, text: &str) -> Vec<Item> {
+    pub(crate) fn normalise(&self, text: &str) -> Vec<Item> {
         let mut text = text.to_owned();
         for rule in self.rules.iter().take(3) {
             text = self.mark(rule, &text);

@@ -105,19 +105,19 @@ pub struct Step {
 impl Step {
     /// Milliseconds from the command's start to the first Ctrl+C.
     #[must_use]
-    pub fn ctrl_c_ms(&self) -> Option<u64> {
+    pub(crate) fn ctrl_c_ms(&self) -> Option<u64> {
         self.ctrl_c_after_s.map(ms)
     }
 
     /// Milliseconds from the command's start until the recorder killed it.
     #[must_use]
-    pub fn killed_ms(&self) -> Option<u64> {
+    pub(crate) fn killed_ms(&self) -> Option<u64> {
         self.killed_after_s.map(ms)
     }
 
     /// Milliseconds from the command's start until it first printed `text`.
     #[must_use]
-    pub fn first_shown(&self, text: &str) -> Option<u64> {
+    pub(crate) fn first_shown(&self, text: &str) -> Option<u64> {
         let mut printed = String::new();
         let mut times = self.frames.iter().map(|(at, bytes)| {
             printed.push_str(&String::from_utf8_lossy(&unbase64(bytes)));
@@ -127,13 +127,13 @@ impl Step {
     }
 
     /// The frames in base64, each after its time in milliseconds from the command's start.
-    pub fn frame_times(&self) -> impl Iterator<Item = (u64, &str)> {
+    pub(crate) fn frame_times(&self) -> impl Iterator<Item = (u64, &str)> {
         self.frames.iter().map(|(at, bytes)| (ms(*at), bytes.as_str()))
     }
 
     /// The typed keys, each after its time in milliseconds from the command's start.
     #[must_use]
-    pub fn key_times(&self) -> Vec<(u64, String)> {
+    pub(crate) fn key_times(&self) -> Vec<(u64, String)> {
         self.keys.iter().map(|(at, text)| (ms(*at), text.clone())).collect()
     }
 }

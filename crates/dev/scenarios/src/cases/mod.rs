@@ -140,7 +140,7 @@ fn check(player: &mut dyn Player, expect: &Value) -> Option<Miss> {
 /// An API error as the cases write it: code and message, `rpc error` taken apart; in the shape
 /// of `wanted`.
 #[must_use]
-pub fn error_value(error: &ApiError, wanted: &Value) -> Value {
+pub(crate) fn error_value(error: &ApiError, wanted: &Value) -> Value {
     rpc_value(&error.message, wanted)
 }
 

@@ -6,7 +6,7 @@ pub(super) const LAYERS: Layers = Layers {
     folder: "crates/teaching/lesson/src/",
     declared_in: file!(),
     modules: &[
-        &["place", "story"],
+        &["position", "story"],
         &["script"],
         &["checks"],
         &["format"],
@@ -34,7 +34,7 @@ mod tests {
     #[test]
     fn lower_layers_may_be_imported_by_any_name() {
         for (file, text) in [
-            ("work/again.rs", "use crate::{Lesson as Read, Met, player::{self, Player}};"),
+            ("work/replay.rs", "use crate::{Lesson as Read, Met, player::{self, Player}};"),
             ("format/cluster.rs", "use crate::Lesson;"),
             ("format/grammar/rules.rs", "use super::super::token;\npub(super) fn work() {}"),
             ("work/tests.rs", "use super::*;\nfn a(work: Work) {}"),

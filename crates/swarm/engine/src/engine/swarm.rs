@@ -171,7 +171,7 @@ impl Engine {
     /// # Errors
     /// If a network of the machine has a part of its subnet, which the managers cannot know, or
     /// if the machine has no subnet left for a bridge.
-    pub fn provide_network(
+    pub(crate) fn provide_network(
         &mut self,
         network: &api::Network,
         lb: Option<&str>,
@@ -244,7 +244,7 @@ impl Engine {
     }
 
     /// A network of the swarm is no longer used here: nobody of this machine is on it.
-    pub fn drop_network(&mut self, id: &str, now: Timestamp) -> bool {
+    pub(crate) fn drop_network(&mut self, id: &str, now: Timestamp) -> bool {
         if self.is_network_used(id) {
             return false;
         }
@@ -262,7 +262,7 @@ impl Engine {
     /// Whether a container of this machine, running or not, is meant to be on that network. That
     /// of a task counts only while it runs.
     #[must_use]
-    pub fn is_network_used(&self, id: &str) -> bool {
+    pub(crate) fn is_network_used(&self, id: &str) -> bool {
         let on = |c: &Container| c.endpoints.values().any(|e| e.network_id == id);
         let means = |c: &Container| c.config.endpoints.values().any(|e| e.network_id == id);
         self.containers.values().any(|c| (on(c) && c.is_running()) || (means(c) && is_plain(c)))
@@ -270,7 +270,7 @@ impl Engine {
 
     /// Networks of the swarm that are on this machine: (id, name).
     #[must_use]
-    pub fn swarm_networks(&self) -> Vec<(String, String)> {
+    pub(crate) fn swarm_networks(&self) -> Vec<(String, String)> {
         self.networks
             .values()
             .filter(|n| n.resource.scope == "swarm")

@@ -1,4 +1,4 @@
-//! The trace of a request: who called, the way that it took, what it caused, and how it ended.
+//! The trace of a request: its caller, its path, its effects and its outcome.
 //!
 //! The network writes a trace as the request travels, and notes a failure where it happens. The
 //! map, its captions, the checks and the rehearsal only read it.

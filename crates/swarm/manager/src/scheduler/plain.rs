@@ -233,7 +233,7 @@ impl RandomSwarm {
     }
 
     fn any_task(&mut self) -> Option<Rc<Task>> {
-        let at = self.below(self.store.task_count().max(1) as u64);
+        let at = self.below(self.store.tasks().count().max(1) as u64);
         self.store.tasks().nth(usize::try_from(at).expect("small")).cloned()
     }
 

@@ -33,13 +33,13 @@ impl StoreEvent {
 
     /// Whether the object is gone.
     #[must_use]
-    pub fn is_removal(&self) -> bool {
+    pub(crate) fn is_removal(&self) -> bool {
         matches!(self, Self::Removed(_))
     }
 
     /// Whether the object is new.
     #[must_use]
-    pub fn is_creation(&self) -> bool {
+    pub(crate) fn is_creation(&self) -> bool {
         matches!(self, Self::Created(_))
     }
 

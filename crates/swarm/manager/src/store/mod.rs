@@ -163,12 +163,6 @@ impl Store {
         ids.iter().filter_map(|id| self.task(*id)).collect()
     }
 
-    /// How many tasks there are.
-    #[must_use]
-    pub fn task_count(&self) -> usize {
-        self.tasks.len()
-    }
-
     /// Tasks of a service by slot, then id.
     pub fn tasks_of_service(&self, id: ServiceId) -> impl Iterator<Item = &Rc<Task>> {
         let from = (Some(id), 0, TaskId::LOWEST);
@@ -198,7 +192,11 @@ impl Store {
     }
 
     /// Tasks of one slot of a service by id.
-    pub fn tasks_of_slot(&self, id: ServiceId, slot: u64) -> impl Iterator<Item = &Rc<Task>> {
+    pub(crate) fn tasks_of_slot(
+        &self,
+        id: ServiceId,
+        slot: u64,
+    ) -> impl Iterator<Item = &Rc<Task>> {
         let from = (Some(id), slot, TaskId::LOWEST);
         self.slots()
             .range(from..)

@@ -9,7 +9,7 @@ use super::texts;
 use crate::calls::{About, Call, Question};
 use crate::member::{Asked, Caller};
 use crate::wire::{Broken, Rpc, Wire};
-use crate::{Alarm, Answer, CallId, Machine, Node, NodeContext, host_of};
+use crate::{Answer, CallId, Machine, Node, NodeContext, Timer, host_of};
 use api::dispatch::LogLine;
 use api::{
     ApiError, Code, ControlRequest, ControlResponse, Item, LogDetails, LogOptions, Request,
@@ -40,7 +40,7 @@ impl Node {
         let leaves = matches!(self.calls.get(&call),
             Some(Call::Swarm(work)) if matches!(work.request, Request::SwarmLeave { .. }));
         let patience = if leaves { LEAVE_US } else { DEADLINE_US };
-        self.after(cx, patience, Alarm::Deadline { rpc });
+        self.after(cx, patience, Timer::Deadline { rpc });
         self.route_control(cx, rpc, true);
     }
 
@@ -72,7 +72,7 @@ impl Node {
         } else if lost && first {
             self.control_answer(cx, rpc, Err(texts::no_leader()));
         } else {
-            self.after(cx, NO_LEADER_RETRY_US, Alarm::Retry { rpc });
+            self.after(cx, NO_LEADER_RETRY_US, Timer::Retry { rpc });
         }
     }
 
@@ -98,7 +98,7 @@ impl Node {
         let Some(question) = self.questions.get_mut(&rpc) else { return };
         if question.asked == Some(to) {
             question.asked = None;
-            self.after(cx, NEW_LEADER_RETRY_US, Alarm::Retry { rpc });
+            self.after(cx, NEW_LEADER_RETRY_US, Timer::Retry { rpc });
         }
     }
 
@@ -131,7 +131,7 @@ impl Node {
     /// Handles the leader's answer that a silent stream still lives.
     pub(crate) fn stream_lives(&self, cx: &mut dyn NodeContext, rpc: Rpc) {
         if self.questions.contains_key(&rpc) {
-            self.after(cx, KEEPALIVE_US, Alarm::Deadline { rpc });
+            self.after(cx, KEEPALIVE_US, Timer::Deadline { rpc });
         }
     }
 

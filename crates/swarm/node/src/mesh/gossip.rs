@@ -3,7 +3,7 @@
 
 use crate::mesh::Silent;
 use crate::wire::Wire;
-use crate::{Alarm, Machine, Node, NodeContext, Reach};
+use crate::{Machine, Node, NodeContext, Reach, Timer};
 use api::Timestamp;
 use engine::{Agent, EndpointRecord};
 use std::collections::BTreeSet;
@@ -134,7 +134,7 @@ impl Node {
     /// Asks all peers for their records, because a daemon starts with empty tables.
     pub fn gossip_start(&self, cx: &mut dyn NodeContext) {
         for peer in self.gossip_peers(cx) {
-            self.after(cx, FOUND_US, Alarm::PeerFound { peer });
+            self.after(cx, FOUND_US, Timer::PeerFound { peer });
         }
     }
 
@@ -176,12 +176,12 @@ impl Node {
                     let neighbour = cx.neighbour(peer);
                     let silent = Silent { since: now, given_up: false, neighbour };
                     self.mesh_mut().silent.insert(peer, silent);
-                    self.after(cx, wait, Alarm::PeerLost { peer, since: now });
+                    self.after(cx, wait, Timer::PeerLost { peer, since: now });
                 }
                 (true, Some(given_up)) => {
                     // Gossip of the meantime is lost, so the two nodes exchange all their records
                     // again.
-                    self.after(cx, FOUND_US, Alarm::PeerFound { peer });
+                    self.after(cx, FOUND_US, Timer::PeerFound { peer });
                     if !given_up {
                         self.mesh_mut().silent.remove(&peer);
                     }

@@ -4,7 +4,7 @@
 //! manager waits for that call, and then closes its connections.
 
 use crate::calls::About;
-use crate::{Alarm, Node, NodeContext, SwarmStep};
+use crate::{Node, NodeContext, SwarmStep, Timer};
 use api::{ApiError, Code, Timestamp};
 
 /// A real handover writes to several disks, so the next command of a line still meets the manager.
@@ -24,7 +24,7 @@ impl Node {
     pub(crate) fn hold_call(&mut self, cx: &mut dyn NodeContext) {
         if let Some(swarm) = self.swarm.as_mut().filter(|swarm| swarm.stops_at.is_none()) {
             swarm.stops_at = Some(Timestamp(cx.now().0 + STOP_US));
-            self.after(cx, STOP_US, Alarm::Swarm(SwarmStep::ManagerStops));
+            self.after(cx, STOP_US, Timer::Swarm(SwarmStep::ManagerStops));
         }
     }
 

@@ -46,7 +46,7 @@ impl Node {
         let rpc = Rpc(cx.number());
         let patience = if matches!(about, About::JoinRaft) { JOIN_RAFT_US } else { CA_US };
         // The answer may get lost, or the other daemon may die before it answers.
-        self.after(cx, patience, Alarm::Deadline { rpc });
+        self.after(cx, patience, Timer::Deadline { rpc });
         self.questions.insert(rpc, Question { about, asked: None });
         let (origin, request) = (self.machine, Box::new(request));
         self.send_to_manager(cx, addr, Wire::Join { rpc, origin, proxied: false, request });
@@ -128,7 +128,7 @@ impl Node {
 
     /// Tries a step again after a pause.
     pub(super) fn step_later(&self, cx: &mut dyn NodeContext, step: SwarmStep) {
-        self.after(cx, RETRY_US, Alarm::Swarm(step));
+        self.after(cx, RETRY_US, Timer::Swarm(step));
     }
 
     /// Handles the answer to a question about joining, a certificate or leaving.
@@ -145,7 +145,7 @@ impl Node {
             About::JoinRaft => self.join_raft_answer(cx, answer),
             About::Renew => self.renewal_answer(cx, answer),
             About::Probe => self.probe_answered(cx, rpc, answer.err().map(|_| Broken::Refused)),
-            About::Leaving => self.after(cx, LEAVE_US, Alarm::Swarm(SwarmStep::Left)),
+            About::Leaving => self.after(cx, LEAVE_US, Timer::Swarm(SwarmStep::Left)),
             About::Control(..) => {}
         }
     }
@@ -171,7 +171,7 @@ impl Node {
                 self.certificate_refused(cx, error);
             }
             Broken::Silent => {
-                self.after(cx, JOIN_RETRY_US, Alarm::Swarm(SwarmStep::Certificate));
+                self.after(cx, JOIN_RETRY_US, Timer::Swarm(SwarmStep::Certificate));
             }
         }
     }
@@ -188,7 +188,7 @@ impl Node {
         } else {
             (next, SwarmStep::Certificate)
         };
-        self.after(cx, at.since_us(now), Alarm::Swarm(step));
+        self.after(cx, at.since_us(now), Timer::Swarm(step));
     }
 
     fn certificate_answer(
@@ -271,7 +271,7 @@ impl Node {
             let most = RENEW_AGAIN_US * (1 + (1 << swarm.refused_roles.min(9)));
             swarm.refused_roles += 1;
             let wait = self.rng.stream("renewal-again").range(0, most);
-            self.after(cx, wait, Alarm::Swarm(SwarmStep::Renew));
+            self.after(cx, wait, Timer::Swarm(SwarmStep::Renew));
             return;
         }
         (swarm.renewing, swarm.refused_roles) = (None, 0);

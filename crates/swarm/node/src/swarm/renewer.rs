@@ -23,7 +23,7 @@ impl Node {
         let after_issue = (minutes * MINUTE_US).saturating_sub(BACKDATE_US);
         let at = Timestamp(certificate.issued.0 + after_issue).max(now);
         swarm.renew_at = Some(at);
-        self.after(cx, at.since_us(now), Alarm::Swarm(SwarmStep::RenewInTime));
+        self.after(cx, at.since_us(now), Timer::Swarm(SwarmStep::RenewInTime));
     }
 
     /// Asks for a new certificate in the same role, unless one has come meanwhile.

@@ -1,6 +1,5 @@
-//! What outputs of one command have in common when it runs twice, in two labs, or in a page and in
-//! a lab: that is what a transcript can promise. Ids, times and drawn names differ from run to run;
-//! nothing here needs to know which column they stand in.
+//! Finds the stable part of a command's output, which a transcript can expect. Ids, times and
+//! generated names differ from run to run, in whichever column they are.
 
 /// A run of letters and figures, a run of blanks, or one other sign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

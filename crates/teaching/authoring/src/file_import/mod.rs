@@ -1,5 +1,5 @@
-//! Which files of somebody's course come into a lab, from a folder, a ZIP or GitHub. They become
-//! part of a work, which a browser must keep, so only the small ones come.
+//! Selects the files of a folder, a ZIP or a GitHub repository that are copied into a lab. They
+//! become part of the saved work in a browser's storage, so only small files are taken.
 
 pub mod github;
 #[cfg(test)]

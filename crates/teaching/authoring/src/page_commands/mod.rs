@@ -1,5 +1,5 @@
-//! A command of a course page, as it is meant in this lab. The page's author had other machines,
-//! addresses, tokens, ids and drawn names. The importer and the embedded lab both translate here.
+//! Translates a command of a course page for this lab, whose machines, addresses, tokens, ids and
+//! generated names differ from the author's. The importer and the embedded lab both use it.
 
 pub(crate) mod inputs;
 mod objects;

@@ -1,5 +1,5 @@
-//! A lesson to read on paper: its text, its commands with what the lab prints, and at the end the
-//! hints and solutions. The lab plays it once, so names and ids in the text are real ones.
+//! A printable lesson: its text, its commands with the lab's output, and then the hints and
+//! solutions. The lesson is played once, so its names and ids are real.
 
 mod article;
 pub mod html;

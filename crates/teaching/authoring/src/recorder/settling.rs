@@ -1,4 +1,4 @@
-//! Finds out how long a lab needs until an input has had all its consequences.
+//! Measures how long a lab takes to settle after an input.
 
 use crate::draft::sandbox::{settle, wait};
 use api::SECOND_US;

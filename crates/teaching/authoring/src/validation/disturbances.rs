@@ -1,5 +1,5 @@
-//! What may go wrong in any step: a line that only watches over something breaks on no way that a
-//! lesson shows, so the solution is played after each of these too.
+//! Faults that can happen in any step. No attempt in a lesson breaks a line that only guards
+//! something, so the solution is also played after each of these.
 
 use super::typed;
 use lesson::checks::condition::Kind;

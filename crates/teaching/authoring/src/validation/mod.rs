@@ -1,8 +1,7 @@
-//! Proves a lesson by playing it: every step false at its start, every solution passes, not without
-//! its last changes, and with harmless commands among its own; every wrong way does not pass and is
-//! answered; every transcript shown is what the lab prints; every line of a check is needed.
-//! It also tries to cheat and changes values, and takes the detours and spellings of an honest
-//! learner, who may also be hasty.
+//! Validates a lesson by playing it. Each step must be unmet at its start. Each solution must pass,
+//! also with harmless commands added, but not without its last changes. Each wrong attempt must
+//! fail and get feedback. Each transcript must match the lab's output, and each check line must be
+//! needed. Cheats, changed values, detours and early starts are tried too.
 
 mod cause;
 mod disturbances;
@@ -28,7 +27,7 @@ use lesson::{Lesson, MessageFrom, Playthrough, Position, Step};
 use locale::{Text, say, text};
 use needed::Needed;
 use run::Solved;
-use seeds::Luck;
+use seeds::SeedOdds;
 use support::Rc;
 use terminal::Workbench;
 
@@ -111,7 +110,7 @@ pub struct Validator {
     at: Option<Beginning>,
     index: usize,
     /// The draws of a lesson that differs from learner to learner, until they are done.
-    luck: Option<Luck>,
+    luck: Option<SeedOdds>,
     found: Vec<Diagnostic>,
 }
 
@@ -133,7 +132,8 @@ impl Validator {
         validator.prepare();
         let differs = lesson.seed.is_none() || !lesson.draws.is_empty();
         let draws = matches!(extent, Extent::Whole | Extent::WithoutTricks);
-        validator.luck = (differs && draws && validator.at.is_some()).then(|| Luck::new(lesson));
+        validator.luck =
+            (differs && draws && validator.at.is_some()).then(|| SeedOdds::new(lesson));
         validator
     }
 

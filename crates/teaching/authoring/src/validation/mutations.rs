@@ -1,5 +1,5 @@
-//! Ways that are derived from a step's solutions by rule. No cheat, no blind recipe and no changed
-//! value should pass the step. Each detour of an honest learner should, and each other spelling.
+//! Derives attempts from a step's solutions by rule. Cheats, generic recipes and changed values
+//! must fail the step. Honest detours and other spellings must pass it.
 
 mod blind;
 mod cheats;

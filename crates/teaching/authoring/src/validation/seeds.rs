@@ -1,6 +1,6 @@
-//! A lesson without `seed` puts each learner's tasks on other nodes, and one with `draw` gives each
-//! other values. Its ways are played with many seeds, and those that pass only sometimes are
-//! reported with their odds.
+//! Plays a lesson with many seeds, and reports attempts that pass only sometimes, with their odds.
+//! Without `seed`, tasks land on different nodes for each student, and `draw` gives each student
+//! different values.
 
 use super::{Run, WRONG_MS, harm, play};
 use lesson::format::diagnostic::Findings;
@@ -37,7 +37,7 @@ impl Tally {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Luck {
+pub(super) struct SeedOdds {
     /// The seeds to play: first those that give each word of each list.
     seeds: Vec<u64>,
     /// How many of them are played in any case, and how many have been.
@@ -50,7 +50,7 @@ pub(super) struct Luck {
     copied: Vec<Position>,
 }
 
-impl Luck {
+impl SeedOdds {
     pub(super) fn new(lesson: &Lesson) -> Self {
         let lists = lesson.draws.iter().filter(|draw| matches!(draw.among, Among::Words(_)));
         let mut seeds = draw::covering(lists);

@@ -67,7 +67,7 @@ pub fn prefixes(kind: Kind) -> impl Iterator<Item = &'static str> {
 
 /// Whether real machines cannot be asked for a column.
 #[must_use]
-pub fn is_only_in_lab(kind: Kind, column: &str) -> bool {
+pub(crate) fn is_only_in_lab(kind: Kind, column: &str) -> bool {
     (kind, column) == (Kind::Container, "env")
         || ONLY_IN_LAB.contains(&column.split_inclusive('.').next().unwrap_or(column))
 }

@@ -1,4 +1,4 @@
-//! What a `check` or `feedback` line can say: the conditions of a lesson as data.
+//! The conditions of `check` and `feedback` lines, as data.
 //!
 //! [`crate::format::grammar`] reads them, and [`super::eval`] judges them.
 //!
@@ -440,7 +440,7 @@ impl Kind {
 
     /// Whether paths of `docker inspect` may be asked of it.
     #[must_use]
-    pub const fn is_inspected(self) -> bool {
+    pub(crate) const fn is_inspected(self) -> bool {
         matches!(self, Self::Node | Self::Service | Self::Task | Self::Secret | Self::Config)
     }
 }

@@ -1,4 +1,4 @@
-//! The world of a lesson: a workbench, or machines outside this program that a driver describes.
+//! What checks are evaluated on: a workbench, or real machines that a driver describes.
 
 use crate::checks::condition::{Kind, Line, Where};
 use api::{NodeRole, Timestamp};

@@ -1,4 +1,4 @@
-//! Judges `shown`: whether a command has put a text or an object before the learner's eyes.
+//! Evaluates `shown`: whether a command has displayed a text or an object to the student.
 //!
 //! An object counts if it fitted the selector when the command ended. So the player asks then, and
 //! keeps the answer with the command.

@@ -251,19 +251,19 @@ impl Condition {
 
     /// Whether the coach speaks of other open lines before a line with this condition alone.
     #[must_use]
-    pub fn is_told_last(&self) -> bool {
+    pub(crate) fn is_told_last(&self) -> bool {
         self.properties().is_told_last
     }
 
     /// Whether a rule with this condition can explain why a command was refused.
     #[must_use]
-    pub fn explains_refusal(&self) -> bool {
+    pub(crate) fn explains_refusal(&self) -> bool {
         self.properties().explains_refusal
     }
 
     /// Whether a rule's message stands for as long as this condition holds, through later attempts.
     #[must_use]
-    pub fn outlasts_attempt(&self) -> bool {
+    pub(crate) fn outlasts_attempt(&self) -> bool {
         self.properties().outlasts_attempt
     }
 

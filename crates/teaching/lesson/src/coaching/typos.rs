@@ -1,5 +1,5 @@
-//! Slips of typing, from Docker's own table of commands: a word in the wrong place, missing or
-//! nearly right, or an option that is called otherwise.
+//! Finds typos with Docker's table of commands: a misplaced, missing or misspelled word, or an
+//! option that has another name.
 //!
 //! Docker's answer to most of them is a usage text.
 

@@ -40,13 +40,6 @@ impl Player {
         }
     }
 
-    /// Forgets the current step's progress. This is no input, so a replay does not repeat it.
-    pub fn restart_step(&mut self, world: &dyn Environment) {
-        self.judge.restart_step(world);
-        self.coach.forget_step();
-        self.look(world);
-    }
-
     /// The first instant after `now` at which time alone may give the player something to do.
     pub(crate) fn next_look(&self, now: Timestamp) -> Timestamp {
         let next = self.judge.next_look(now);

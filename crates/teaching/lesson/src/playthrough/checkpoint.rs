@@ -5,8 +5,8 @@ use super::driver::Listener;
 use super::recovery::preparation::Preparation;
 use super::recovery::search::Past;
 use super::trail::{Move, Trail};
-use super::{Happened, Moment, Playthrough, Witness};
-use crate::playthrough::recovery::schedule::Lookout;
+use super::{Happened, Moment, Observer, Playthrough};
+use crate::playthrough::recovery::schedule::Schedule;
 use crate::work::TimedInput;
 use api::Timestamp;
 use support::Rc;
@@ -97,22 +97,22 @@ impl<M> Branch<M> {
 
 /// Makes the checkpoints of the branch that is being played, and passes all on to its trail and to
 /// the witness.
-pub(super) struct Keeper<W: Witness> {
+pub(super) struct Keeper<W: Observer> {
     pub(super) witness: W,
     pub(super) trail: Trail,
-    pub(super) lookout: Lookout,
+    pub(super) lookout: Schedule,
     checkpoints: Vec<Rc<Checkpoint<W::Memory>>>,
     /// Where the open step of the lesson began.
     pub(super) step_start: Option<Rc<Checkpoint<W::Memory>>>,
 }
 
-impl<W: Witness> Keeper<W> {
+impl<W: Observer> Keeper<W> {
     pub(super) fn new(mut witness: W, start: &Playthrough) -> Self {
         witness.see(start, &Happened { is_repeated: true, ..Happened::default() });
         let mut keeper = Self {
             witness,
             trail: Trail::new(start.player()),
-            lookout: Lookout::default(),
+            lookout: Schedule::default(),
             checkpoints: Vec::new(),
             step_start: None,
         };
@@ -198,7 +198,7 @@ fn spare(efforts: &[u64]) -> Option<usize> {
     (1..efforts.len() - 1).min_by_key(|place| efforts[place + 1].saturating_sub(efforts[place - 1]))
 }
 
-impl<W: Witness> Listener for Keeper<W> {
+impl<W: Observer> Listener for Keeper<W> {
     fn before_new_act(&mut self, act: &TimedInput, playthrough: &Playthrough) {
         self.witness.before_act(act, playthrough);
     }

@@ -7,7 +7,7 @@ use api::Timestamp;
 use support::effort::Meter;
 use terminal::Workbench;
 
-/// Hears of each single act and look. The visits are those of a [`super::Witness`].
+/// Hears of each single act and look. The visits are those of a [`super::Observer`].
 pub(super) trait Listener {
     fn before_new_act(&mut self, _act: &TimedInput, _playthrough: &Playthrough) {}
 

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | [`Playthrough`] | takes acts, lets time pass, and says what [`Happened`] |
 //! | [`History`] | adds checkpoints, undo and branches, and finds a [`Recovery`] from a dead end |
-//! | [`Witness`] | keeps a program's own state in step with a history |
+//! | [`Observer`] | keeps a program's own state in step with a history |
 //!
 //! **Invariant:** the player looks after each event and each input, and at instants that it names
 //! itself. So the slices in which a caller lets time pass change no verdict.
@@ -25,7 +25,7 @@ pub use checkpoint::Branch;
 pub use happened::{Cause, Happened};
 pub use history::History;
 pub use journal::{OpenCheck, StepJournal, TypedLine};
-pub use observer::Witness;
+pub use observer::Observer;
 pub use recovery::offer::{Recovery, Way};
 
 use crate::format::lesson::Lesson;

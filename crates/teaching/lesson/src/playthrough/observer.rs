@@ -1,4 +1,4 @@
-//! How a program keeps state of its own in step with a history.
+//! Lets a program keep its own state in step with a history.
 
 use super::{Happened, Playthrough};
 use crate::work::TimedInput;
@@ -6,7 +6,7 @@ use api::Timestamp;
 use terminal::Workbench;
 
 /// Sees all that happens in a [`History`](super::History), also while undo plays a stretch again.
-pub trait Witness {
+pub trait Observer {
     /// The part of the witness that goes back and forth with the lab.
     type Memory: Clone;
 
@@ -32,7 +32,7 @@ pub trait Witness {
 }
 
 /// A history that nobody watches.
-impl Witness for () {
+impl Observer for () {
     type Memory = ();
 
     fn memory(&self) {}

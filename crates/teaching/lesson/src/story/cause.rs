@@ -1,7 +1,7 @@
 //! The cause of a failed request in words, and the command that shows it on a real server.
 
 use super::CheckCommand;
-use crate::story::narration::Teller;
+use crate::story::narration::Narrator;
 use lab::Machine;
 use lab::request_trace::{Cause, Detail, FailureSite, Firewall, Party, RequestTrace, Station};
 use locale::{say, text};
@@ -70,7 +70,7 @@ fn last_port(trace: &RequestTrace) -> u16 {
     trace.legs.last().map_or(trace.asked.port, |leg| leg.port)
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     pub(super) fn cause(&self, trace: &RequestTrace, cause: &Cause) -> String {
         let (language, host, port) = (self.language, &trace.asked.host, last_port(trace));
         let server = self.server(trace);

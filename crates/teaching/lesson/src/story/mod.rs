@@ -16,7 +16,7 @@ pub use packet::{Envelope, Header, Packet};
 use lab::request_trace::{Asked, Cause, Occasion, Party, RequestTrace, Scheme, Seen, Station};
 use lab::{Lab, Machine, RequestId};
 use locale::{Language, say, text};
-use narration::Teller;
+use narration::Narrator;
 use serde::{Deserialize, Serialize};
 use terminal::WorkbenchInput;
 
@@ -176,7 +176,7 @@ impl Story {
     pub fn of(lab: &Lab, trace: &RequestTrace, hides_causes: bool, language: Language) -> Self {
         let trace = &cause::with_stranded_legs(trace.clone());
         let mut teller =
-            Teller { view: lab.view(), now: lab.now(), hides_causes, is_spread: false, language };
+            Narrator { view: lab.view(), now: lab.now(), hides_causes, is_spread: false, language };
         teller.is_spread = teller.spreads(trace);
         let seen = trace.seen(lab.now());
         let is_told = teller.may_tell(trace);

@@ -1,4 +1,4 @@
-//! Walks a trace, and words each of its stations.
+//! Describes each hop of a request trace in words.
 
 use super::{Count, Fate, Spot, Step, Turn, address, cause, result};
 use api::Timestamp;
@@ -6,7 +6,7 @@ use lab::request_trace::{Balancer, FailureSite, Leg, Network, Party, RequestTrac
 use lab::{Machine, View};
 use locale::{Language, say};
 
-pub(super) struct Teller<'a> {
+pub(super) struct Narrator<'a> {
     pub(super) view: &'a View,
     pub(super) now: Timestamp,
     pub(super) hides_causes: bool,
@@ -49,7 +49,7 @@ const fn stop(to: Spot, title: String, caption: String) -> Step {
     }
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     pub(super) fn name(&self, machine: Machine) -> &str {
         self.view.machines.iter().find(|own| own.machine == machine).map_or("", |own| &own.name)
     }

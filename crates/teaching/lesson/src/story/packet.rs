@@ -1,7 +1,7 @@
 //! The addresses that a request carries on each leg, and the envelope around it between machines.
 
 use super::{Fate, Step};
-use crate::story::narration::Teller;
+use crate::story::narration::Narrator;
 use lab::request_trace::{Cause, Detail, Leg, Network, RequestTrace, Station};
 use lab::{Lab, Machine};
 use locale::say;
@@ -42,7 +42,7 @@ fn header(Leg { source, destination, port, .. }: &Leg) -> Header {
     Header { source: source.clone(), destination: destination.clone(), port: *port }
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// The packets of the legs that are told, in the order of their steps.
     pub(super) fn packets(&self, lab: &Lab, trace: &RequestTrace) -> Vec<Packet> {
         if !self.may_tell(trace) {

@@ -1,6 +1,6 @@
 //! Words what a proxy did with a request: its rule, its choice, and the servers that are down.
 
-use crate::story::narration::Teller;
+use crate::story::narration::Narrator;
 use lab::request_trace::{Backend, Relay, RequestTrace, Station};
 use locale::say;
 
@@ -11,7 +11,7 @@ fn chosen(relay: &Relay) -> Option<&Backend> {
     relay.backends.iter().find(|backend| backend.is_chosen)
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// Whether a proxy or a balancer has a part in what is told of a request.
     pub(super) fn spreads(&self, trace: &RequestTrace) -> bool {
         trace.relay.is_some()

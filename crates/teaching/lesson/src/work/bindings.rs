@@ -1,5 +1,5 @@
-//! What a line meant when it was typed. Ids and generated names are drawn at random, and things
-//! take their time: in a later release both may differ, and the same line shall still do the same.
+//! What a line referred to when it was typed. Random ids, generated names and timing may differ in
+//! a later release, and the same line must still do the same.
 
 use super::{TimedInput, UserInput, in_lines};
 use lab::Named;

@@ -1,4 +1,4 @@
-//! What a work remembers beside its inputs: help that was opened, wrong answers, and real dates.
+//! A work's metadata: help that was opened, wrong answers, and real dates.
 //!
 //! Undo and a new start take acts back, and leave the record as it is. All of it is what the
 //! learner's device said, so it can show an honest learner's way and proves nothing.

@@ -1,5 +1,5 @@
-//! Plays a work again, act by act. The caller holds the workbench: it carries out each input and
-//! lets time pass between them, natively at once, in the page a piece for each picture.
+//! Replays a work, one input at a time. The caller holds the workbench, applies each input and lets
+//! time pass: natively all at once, and in the page a slice per frame.
 //!
 //! With the release in which the work was done, everything comes at its instant. In a lab that is
 //! slower or calls things otherwise, an input waits until the lab has come as far as it was, and

@@ -1,5 +1,5 @@
-//! No fix of a generated stack file does harm. Each is rehearsed whole here, which its own
-//! validation does not do, and the writers are counted from the fixed text alone.
+//! No fix of a generated stack file does harm. Each gets a full rehearsal here, which its own
+//! verification skips, and the writers are counted from the fixed text alone.
 
 use crate::{fixed, on};
 use rehearsal::Code;

@@ -18,7 +18,7 @@ impl Fact<'_> {
     }
 
     /// The settings that `other` lacks.
-    pub fn settings_not_in(&self, other: Option<&Fact<'_>>) -> Vec<&Setting> {
+    pub(crate) fn settings_not_in(&self, other: Option<&Fact<'_>>) -> Vec<&Setting> {
         let known = other.map_or(&[][..], Fact::settings);
         self.settings().iter().filter(|setting| !known.contains(setting)).collect()
     }

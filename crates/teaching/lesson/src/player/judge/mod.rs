@@ -335,11 +335,6 @@ impl Judge {
         self.begin_step(world);
     }
 
-    pub(crate) fn restart_step(&mut self, world: &dyn Environment) {
-        self.read = None;
-        self.begin_step(world);
-    }
-
     fn begin_step(&mut self, world: &dyn Environment) {
         self.began = world.now();
         self.lines = self.fresh_lines();

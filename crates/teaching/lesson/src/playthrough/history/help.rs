@@ -3,12 +3,12 @@
 use super::History;
 use crate::playthrough::recovery::files::{self, LeftFile};
 use crate::playthrough::recovery::omission::Sequel;
-use crate::playthrough::{Happened, Recovery, Witness};
+use crate::playthrough::{Happened, Observer, Recovery};
 use crate::script::transcript::Transcript;
 use crate::work::UserInput;
 use terminal::{MachineFile, WorkbenchInput};
 
-impl<W: Witness> History<W> {
+impl<W: Observer> History<W> {
     /// Notes that the learner wants help, so a recovery is offered if there is damage. A hint, a
     /// solution and the step's start do that by themselves.
     pub fn ask_for_help(&mut self) {

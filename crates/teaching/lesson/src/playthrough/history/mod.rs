@@ -9,7 +9,7 @@ use super::checkpoint::{Branch, Checkpoint, Keeper};
 use super::driver::Driver;
 use super::recovery::files::LeftFile;
 use super::replay::{MAX_EFFORT, ReplayError};
-use super::{Happened, Playthrough, Witness};
+use super::{Happened, Observer, Playthrough};
 use crate::script::Script;
 use crate::work::{Again, TimedInput, Turn, UserInput, Work, settled};
 use api::Timestamp;
@@ -19,7 +19,7 @@ use terminal::WorkbenchInput;
 const MAX_BRANCHES: usize = 8;
 
 /// A playthrough that can go back. What is taken back stays as a branch.
-pub struct History<W: Witness = ()> {
+pub struct History<W: Observer = ()> {
     shown: Playthrough,
     keeper: Keeper<W>,
     /// What redo can bring back, the longest first.
@@ -50,7 +50,7 @@ impl History {
     }
 }
 
-impl<W: Witness> History<W> {
+impl<W: Observer> History<W> {
     /// Like [`History::new`], with a witness.
     pub fn with_witness(start: Playthrough, witness: W) -> Self {
         Self {

@@ -1,4 +1,4 @@
-//! The fixes that are tried for one damage, in the order in which a teacher would advise them.
+//! The fixes to try for one kind of damage, in the order in which a teacher would advise them.
 
 use super::omission::{Extent, Sequel};
 use super::repair::{Candidates, Mend, Pointer, Repair};

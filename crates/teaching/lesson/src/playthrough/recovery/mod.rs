@@ -1,4 +1,4 @@
-//! Finds out whether the solutions still end the lesson, and a recovery if they do not.
+//! Finds out whether the solutions can still finish the lesson, and searches for a recovery if not.
 //!
 //! | module | job |
 //! |---|---|

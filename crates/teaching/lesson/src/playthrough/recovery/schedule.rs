@@ -1,5 +1,5 @@
-//! Decides when to search for a recovery, and when to offer one. A failed copy shows only that our
-//! solution fails, and the learner may be on another right way. So most findings stay unsaid.
+//! Decides when to search for a recovery, and when to offer one. A failed copy only shows that our
+//! solution fails. The student may be on another valid path, so most findings are not shown.
 
 use super::fix::Fix;
 use super::offer::{Recovery, Way};
@@ -23,7 +23,7 @@ const VAIN_ATTEMPTS: usize = 2;
 const FRESH_US: u64 = 60 * SECOND_US;
 
 #[derive(Default)]
-pub(in crate::playthrough) struct Lookout {
+pub(in crate::playthrough) struct Schedule {
     /// It works before each search, since the student may be about to follow the highlight.
     pub(in crate::playthrough) guide: Guide,
     /// Whether the lab has changed since the last search began.
@@ -51,7 +51,7 @@ struct Finding {
     moves: usize,
 }
 
-impl Lookout {
+impl Schedule {
     pub(in crate::playthrough) fn note_change(&mut self) {
         self.guide.note_change();
         self.is_stale = true;

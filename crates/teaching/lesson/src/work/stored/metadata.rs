@@ -1,4 +1,4 @@
-//! A work's record as it is stored.
+//! A work's metadata as it is stored.
 
 use super::converted;
 use crate::work::{Date, StepRecord, Student, WorkMetadata};

@@ -1,4 +1,4 @@
-//! An input as it is stored.
+//! An input with its time, as it is stored.
 
 use super::input::StoredInput;
 use super::is_default;

@@ -1,5 +1,5 @@
-//! How the student corrects an object that she has made. Its check line's own message would tell
-//! her to make it.
+//! How to correct an object that the student has already created. The check line's own message
+//! would only say to create it.
 
 use super::mismatch::{Mismatch, What};
 use crate::checks::condition::Kind;
