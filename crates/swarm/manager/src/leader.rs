@@ -6,8 +6,8 @@
 //! A round of more than 200 changes becomes several proposals, one after the other.
 //!
 //! A new loop is a field of `Leader`, made in `new` and run in `round`. Its case in
-//! `tests/docker/scheduler-cases.json` raises the count in `crates/dev/cases/tests/facts.rs`, and a
-//! new kind of step goes into `crates/dev/cases/src/loops`.
+//! `tests/docker/scheduler-cases.json` raises the count in `crates/dev/scenarios/tests/facts.rs`,
+//! and a new kind of step goes into `crates/dev/scenarios/src/cases/loops`.
 //!
 //! **Invariant:** nothing but a round changes the view, and no two rounds overlap.
 

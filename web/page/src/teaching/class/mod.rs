@@ -38,13 +38,13 @@ fn Class(props: &Props) -> Html {
     let choose = |label, folder, target| {
         chooser("btn", label, folder, target, &dispatch.reform(Action::Page))
     };
-    let mut inputs = vec![
+    let mut buttons = vec![
         choose(text!(language => "files.folder"), true, DropTarget::Class),
         choose(text!(language => "files.files"), false, DropTarget::Class),
         choose(text!(language => "files.own-lessons"), false, DropTarget::OwnLessons),
     ];
     if *counted != Counted::Nothing {
-        inputs.push(button(
+        buttons.push(button(
             "clear",
             text!(language => "files.clear"),
             Action::ClearClass,
@@ -52,7 +52,7 @@ fn Class(props: &Props) -> Html {
         ));
     }
     let back = Action::Page(Intent::Screen(Screen::Lab));
-    inputs.push(button("close", text!(language => "files.back"), back, dispatch));
+    buttons.push(button("close", text!(language => "files.back"), back, dispatch));
     let empty = text!(language => "files.empty").to_owned();
     let (status, below) = match counted {
         Counted::Nothing => (empty, Vec::new()),
@@ -66,7 +66,7 @@ fn Class(props: &Props) -> Html {
     let parts = vec![
         with("h2", &[("tabindex", "-1")], text!(language => "files.grade")),
         text("p", text!(language => "files.how")),
-        tag("div", &[("class", "acts")], inputs),
+        tag("div", &[("class", "acts")], buttons),
         tag("p", &[("role", "status")], vec![status.into()]),
         tag("div", &[], below),
     ];
@@ -107,19 +107,19 @@ fn results(language: Language, report: &Rc<Report>, dispatch: &Callback<Action>)
 
 fn exports(language: Language, report: &Report, dispatch: &Callback<Action>) -> Html {
     let export = |name, label, export| button(name, label, Action::Export(export), dispatch);
-    let mut inputs = vec![export("csv", text!(language => "files.csv"), Export::Works(None))];
+    let mut buttons = vec![export("csv", text!(language => "files.csv"), Export::Works(None))];
     // Spain writes a decimal comma, and Mexico a point.
     if language == Language::Spanish {
         let label = text!(language => "files.csv-with-point");
-        inputs.push(export("csv-with-point", label, Export::Works(Some(Decimal::Point))));
+        buttons.push(export("csv-with-point", label, Export::Works(Some(Decimal::Point))));
     }
     if report.open_questions().next().is_none() {
         if report.rows.iter().any(Row::earns_certificate) {
             let today = Export::Certificates(crate::platform::dom::today(language));
-            inputs.push(export("certificates", text!(language => "files.certificates"), today));
+            buttons.push(export("certificates", text!(language => "files.certificates"), today));
         }
         let onsubmit = on_submit(dispatch, |maximum| Action::Export(Export::Moodle(maximum)));
-        inputs.push(html! {
+        buttons.push(html! {
             <form {onsubmit}>
                 <label class="field"><span>{ text!(language => "files.moodle.maximum") }</span>
                     <input name="maximum" inputmode="decimal" size="5" required=true /></label>
@@ -127,7 +127,7 @@ fn exports(language: Language, report: &Report, dispatch: &Callback<Action>) -> 
             </form>
         });
     }
-    tag("div", &[("class", "acts exports")], inputs)
+    tag("div", &[("class", "acts exports")], buttons)
 }
 
 /// The steps at which students stopped, and then those at which they only stumbled.
