@@ -1,5 +1,5 @@
 // Shows a lesson's text while the lab is on its way, and decides when the lab takes its place.
-// `crates/teaching/authoring/src/printout/pages.rs` writes the articles, and web/boot.js calls this script.
+// `crates/teaching/authoring/src/printout/site_pages.rs` writes the articles, and web/boot.js calls this script.
 //
 // The lab does so by itself, unless the reader has scrolled or selected text, or the article is an
 // error's. Then a button opens it.

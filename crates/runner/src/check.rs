@@ -9,7 +9,7 @@ use crate::{bounded, course_file};
 use anyhow::{Context, Result, ensure};
 use authoring::validation::{Extent, Validator};
 use authoring::{lint, name_collision, routes, translation};
-use lesson::coaching::common;
+use lesson::explanations::common;
 use lesson::format::course::{self, Course};
 use lesson::format::path::from_link;
 use lesson::format::saved;

@@ -1,4 +1,4 @@
-//! The commands for teachers: they read files, call [`author`], and print.
+//! The commands for teachers: they read files, call [`authoring`], and print.
 
 use crate::destination::{Destination, Replace};
 use crate::report::Format;

@@ -4,7 +4,7 @@ use crate::Survey;
 use crate::rehearsing::DeployedStack;
 use api::{TaskId, Timestamp};
 use lab::{Flight, Machine, RequestId, View};
-use lesson::coaching::file_error::FileError;
+use lesson::explanations::file_error::FileError;
 use lesson::format::markdown::Block;
 use lesson::story::Story;
 use lesson::{LessonView, Show, StepView};

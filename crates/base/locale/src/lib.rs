@@ -22,7 +22,7 @@ pub use language::Language;
 pub use missing::repeated_key;
 
 /// A text with its placeholders filled, as a `String`: `say!("key", name, count = list.len())` in
-/// the reader's language, and `say!(tongue => "key", name)` in another one. When `count` is 1 and
+/// the reader's language, and `say!(language => "key", name)` in another one. When `count` is 1 and
 /// the catalogue has `key.one`, that text is taken.
 #[macro_export]
 macro_rules! say {
@@ -38,7 +38,7 @@ macro_rules! say {
 }
 
 /// The [`Text`] of a key, for tables and constants. It can be said later, in any language.
-/// `text!(tongue => "key")` says it at once, as a `&'static str`.
+/// `text!(language => "key")` says it at once, as a `&'static str`.
 #[macro_export]
 macro_rules! text {
     ($language:expr => $key:literal) => {

@@ -1,4 +1,4 @@
-//! Labs that differ from this release's as a later one's may: what people kept opens in them too.
+//! Imitates a future release, with other ids and timing, to test that saved work still opens.
 //!
 //! Only a program built with the feature `altered` can have them. The tests of kept work do.
 

@@ -17,8 +17,8 @@ use crate::Stream;
 /// The first release may have drawn so many names more by the time that one of them was typed.
 const AHEAD: usize = 64;
 
-/// No duration has changed since the first release. The test `pace` in the crate `rig` fails when
-/// one does, and asks for `false` here.
+/// No duration has changed since the first release. The test `pace` in the crate `harness` fails
+/// when one does, and asks for `false` here.
 const FIRST_PACE: bool = true;
 
 /// Whether every duration in the lab is that of the first release. If not, the inputs of format 1

@@ -1,6 +1,6 @@
 //! Debian's cron, and the lab's word `madrugada`, which spares a learner the wait for the night.
 //!
-//! This module says which jobs there are and keeps their log. `drive/jobs.rs` runs them.
+//! This module says which jobs there are and keeps their log. The crate `terminal` runs them.
 //!
 //! **Left out:** mail; time zones; jobs that were due on a frozen machine.
 

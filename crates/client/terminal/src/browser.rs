@@ -12,7 +12,7 @@ mod parts;
 
 pub use address::Address;
 
-use crate::drive::Asker;
+use crate::action_queue::Asker;
 use crate::workbench::Workbench;
 use api::Timestamp;
 use lab::request_trace::{Occasion, RequestTrace, Station};

@@ -7,7 +7,7 @@
 //! | module | job |
 //! |---|---|
 //! | [`workbench`] | takes inputs and lets time pass |
-//! | `drive`, `launch` | start and resume shells and programs |
+//! | `action_queue`, `launch` | start and resume shells and programs |
 //! | `typing`, `history`, `complete` | turn keys into lines |
 //! | [`command_line`] | splits a typed line into commands, without running it |
 //! | `deployments` | remembers the files from which stacks were deployed |
@@ -24,6 +24,7 @@
 //! **Invariant:** the workbench is a value: the same configuration and the same [`InputLog`] give
 //! the same workbench, byte for byte.
 
+mod action_queue;
 pub mod block;
 pub mod browser;
 pub mod command_line;
@@ -31,7 +32,6 @@ mod complete;
 mod deployments;
 mod display;
 mod docker_names;
-mod drive;
 mod editor_program;
 pub mod finished;
 mod history;

@@ -1,7 +1,7 @@
 //! From keys to lines: editing, type-ahead, continuation, history, what reads what is typed.
 
+use crate::action_queue::Action;
 use crate::display::Display;
-use crate::drive::Action;
 use crate::finished::Finished;
 use crate::input::{Key, LineEdit};
 use crate::session::{At, Child, Inside};

@@ -2,12 +2,12 @@
 //!
 //! Every act goes the same way: an input or an event of the lab becomes actions in a queue, each
 //! resumes one shell or one program, whose steps become further actions, until nothing is left
-//! at this instant ([`crate::drive`]).
+//! at this instant ([`crate::action_queue`]).
 
+use crate::action_queue::{Action, Asker, Timer};
 use crate::block::TerminalView;
 use crate::browser::Browser;
 use crate::deployments::Deployments;
-use crate::drive::{Action, Asker, Timer};
 use crate::finished::{Finished, FinishedLine, MachineFile, WorkbenchEvent};
 use crate::input::{InputLog, Key, Logged, WorkbenchInput};
 use crate::pending::Pending;
@@ -293,7 +293,7 @@ impl Workbench {
         if !fired && !news && self.actions.is_empty() {
             return happened;
         }
-        // the terminals hear of the lab only through what `drive` passes on
+        // the terminals hear of the lab only through what `action_queue` passes on
         if self.drive() || fired {
             self.refresh_views();
         }

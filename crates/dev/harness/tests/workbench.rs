@@ -1,6 +1,6 @@
 //! The workbench as a person uses it: typing, running, breaking.
 //!
-//! These tests save workbenches. In the crate `shell` they would compile the code of a save once
+//! These tests save workbenches. In the crate `terminal` they would compile the code of a save once
 //! more, and optimise it.
 
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]

@@ -82,14 +82,14 @@ pub(super) fn trail(out: &mut impl Write, row: &Row) -> Result<()> {
     Ok(writeln!(out)?)
 }
 
-fn hurdle(out: &mut impl Write, hurdle: &DifficultStep<'_>) -> Result<()> {
-    let heading = hurdle.heading;
-    let headline = match hurdle.stopped {
-        0 => say!("enxame.grade.stumbled", count = hurdle.stumbled, heading),
+fn difficult_step(out: &mut impl Write, difficult: &DifficultStep<'_>) -> Result<()> {
+    let heading = difficult.heading;
+    let headline = match difficult.stopped {
+        0 => say!("enxame.grade.stumbled", count = difficult.stumbled, heading),
         count => say!("enxame.grade.stuck", count, heading),
     };
     writeln!(out, "  {headline}")?;
-    for reason in hurdle.reasons(Language::reader()) {
+    for reason in difficult.reasons(Language::reader()) {
         writeln!(out, "    {reason}")?;
     }
     Ok(())
@@ -106,7 +106,7 @@ pub(super) fn summary(out: &mut impl Write, report: &Report) -> Result<()> {
         if let Some(file) = &sheet.first.source {
             writeln!(out, "  {}", say!("enxame.grade.checked-with", file))?;
         }
-        sheet.hurdles().iter().try_for_each(|step| hurdle(out, step))?;
+        sheet.difficult_steps().iter().try_for_each(|step| difficult_step(out, step))?;
     }
     if report.lessons.len() > 1 && report.open_questions().next().is_none() {
         writeln!(out, "\n{}", say!("enxame.grade.totals"))?;

@@ -1,4 +1,5 @@
-//! A narrow door to the leader's parts by themselves, for test players and benchmarks (`cases`).
+//! A narrow door to the leader's parts by themselves, for test players and benchmarks
+//! (`scenarios`).
 
 pub use crate::leader::Parts;
 pub use crate::orchestrator::is_job;

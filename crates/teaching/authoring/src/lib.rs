@@ -52,6 +52,6 @@ pub use import::{Folder, Imported, Importer, import};
 pub use page_commands::words::opens_shell;
 pub use page_commands::{Quoted, Translator, Typed};
 pub use printout::html::page as html_page;
-pub use printout::pages::pages;
+pub use printout::site_pages::pages;
 pub use printout::{book, html, markdown};
 pub use recorder::{Recorded, record};

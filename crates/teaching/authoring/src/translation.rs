@@ -1,6 +1,6 @@
 //! Compares a translation that is a whole file with its original: text may differ, all that is
 //! played may not, but for the words that the translation `renames`. One that holds only words
-//! ([`passage`]) cannot differ.
+//! ([`lesson_text`]) cannot differ.
 
 use lesson::Position;
 use lesson::format::diagnostic::{Diagnostic, Findings};

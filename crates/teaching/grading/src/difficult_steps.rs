@@ -64,18 +64,20 @@ impl DifficultStep<'_> {
 impl Sheet<'_> {
     /// The steps at which students had trouble. Those that stopped the most come first.
     #[must_use]
-    pub fn hurdles(&self) -> Vec<DifficultStep<'_>> {
-        let mut hurdles: Vec<DifficultStep<'_>> = Vec::new();
+    pub fn difficult_steps(&self) -> Vec<DifficultStep<'_>> {
+        let mut difficult_steps: Vec<DifficultStep<'_>> = Vec::new();
         for (step, heading) in self.first.headings.iter().enumerate() {
-            let mut hurdle = DifficultStep { heading, ..DifficultStep::default() };
+            let mut difficult = DifficultStep { heading, ..DifficultStep::default() };
             for row in &self.rows {
-                hurdle.add(row, step);
+                difficult.add(row, step);
             }
-            hurdles
-                .insert(hurdles.partition_point(|other| other.stopped >= hurdle.stopped), hurdle);
+            difficult_steps.insert(
+                difficult_steps.partition_point(|other| other.stopped >= difficult.stopped),
+                difficult,
+            );
         }
-        hurdles.retain(|hurdle| hurdle.stopped + hurdle.stumbled > 0);
-        hurdles
+        difficult_steps.retain(|difficult| difficult.stopped + difficult.stumbled > 0);
+        difficult_steps
     }
 }
 

@@ -48,7 +48,7 @@
 //! | [`script`] | turns a transcript into inputs and waits |
 //! | [`checks`] | what a check can assert, and whether that is true of a cluster |
 //! | [`format`](mod@format) | reads a lesson's file into a [`Lesson`], or says what is wrong |
-//! | [`coaching`] | explains errors, waits and check lines, with or without a lesson |
+//! | [`explanations`] | explains errors, waits and check lines, with or without a lesson |
 //! | [`player`] | follows a lesson beside a workbench: which step, what is met, what to say |
 //! | [`work`] | what a learner did, as a file or a link |
 //! | [`playthrough`] | moves a workbench and its player on, back, and through a kept work |
@@ -57,7 +57,7 @@
 //! **Invariant:** the player only looks. A playthrough alone changes the learner's workbench.
 
 pub mod checks;
-pub mod coaching;
+pub mod explanations;
 pub mod format;
 pub mod player;
 pub mod playthrough;
@@ -68,8 +68,8 @@ pub mod story;
 pub mod work;
 
 pub use checks::columns::closed_ports;
-pub use coaching::source::MessageFrom;
-pub use coaching::why::{fault_done, no_node, why};
+pub use explanations::source::MessageFrom;
+pub use explanations::why::{fault_done, no_node, why};
 pub use format::ask::Ask;
 pub use format::course::Course;
 pub use format::diagnostic::{Diagnostic, Severity};

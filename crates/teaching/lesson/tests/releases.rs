@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "what is not there is a failed test")]
 
 use api::Release;
-use lesson::coaching::common::of_line;
+use lesson::explanations::common::of_line;
 use lesson::playthrough::replay::lesson_of;
 use lesson::script;
 use lesson::work::Head;

@@ -7,7 +7,7 @@ use crate::shared::{DropTarget, Intent};
 use crate::widgets::text_editor::{Mark, Syntax, TextEditor, offset};
 use crate::widgets::{chooser, coloured, icon, on_submit, rehearse, send, to_come, yes};
 use lesson::Position;
-use lesson::coaching::file_error::FileError;
+use lesson::explanations::file_error::FileError;
 use locale::{Language, say, text};
 use support::Rc;
 use web_sys::HtmlSelectElement;

@@ -8,7 +8,7 @@ use crate::platform::dom;
 use crate::shared::{Intent, Menu, Tool, Tools};
 use crate::widgets::{icon, machine_icon, send, use_size, yes};
 use lab::request_trace::Occasion;
-use lesson::coaching::file_error::FileError;
+use lesson::explanations::file_error::FileError;
 use locale::{Language, say, text};
 use support::Rc;
 use terminal::{Browse, TerminalView};

@@ -11,7 +11,7 @@ use crate::picture::pointed::block_of;
 use crate::platform::dom;
 use crate::shared::Intent;
 use crate::widgets::{machine_class, machine_icon, prose, send, use_size, yes};
-use lesson::coaching::file_error::FileError;
+use lesson::explanations::file_error::FileError;
 use locale::{Language, say, text};
 use support::Rc;
 use terminal::{Block, TerminalView};

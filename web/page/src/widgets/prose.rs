@@ -4,7 +4,7 @@ use super::{icon, machine_icon, send};
 use crate::lessons;
 use crate::platform::dom;
 use crate::shared::{Destination, Intent};
-use lesson::coaching::explain::UNKNOWN;
+use lesson::explanations::explain::UNKNOWN;
 use lesson::format::markdown::{Block, Inline};
 use lesson::format::open::Opened;
 use locale::{Language, say, text};

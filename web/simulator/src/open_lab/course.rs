@@ -72,7 +72,7 @@ impl OpenLab {
         if opens_shell(line) {
             return us > WATCH_US;
         }
-        if us > WATCH_US && lesson::coaching::waiting::is_watched(line) {
+        if us > WATCH_US && lesson::explanations::waiting::is_watched(line) {
             self.act(UserInput::Workbench(WorkbenchInput::Interrupt {
                 machine: course.terminal.clone(),
             }));

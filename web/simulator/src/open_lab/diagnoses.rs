@@ -8,7 +8,7 @@ use super::OpenLab;
 use crate::host;
 use api::{SECOND_US, ServiceId, Timestamp, Version};
 use lab::SwarmView;
-use lesson::coaching::file_error::FileError;
+use lesson::explanations::file_error::FileError;
 use rehearsal::diagnosis::{Diagnosis, Examination, FileLine, Prognosis, of_refusal, task};
 use support::Rc;
 use terminal::{Finished, MachineFile, Workbench, WorkbenchInput};

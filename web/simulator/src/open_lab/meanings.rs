@@ -2,8 +2,8 @@
 
 use super::tutorial;
 use super::watcher::Watcher;
-use lesson::coaching::common;
-use lesson::coaching::waiting::INTERRUPTED;
+use lesson::explanations::common;
+use lesson::explanations::waiting::INTERRUPTED;
 use lesson::{Happened, Message, MessageFrom, Player, Playthrough};
 use locale::Language;
 use support::Rc;

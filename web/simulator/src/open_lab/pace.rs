@@ -2,7 +2,7 @@
 
 use super::watcher::Watcher;
 use api::TaskState;
-use lesson::coaching::waiting::is_followed;
+use lesson::explanations::waiting::is_followed;
 use terminal::Workbench;
 use web_common::tasks::{Shape, shape};
 

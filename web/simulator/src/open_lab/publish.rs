@@ -4,7 +4,7 @@ use super::watcher::Watcher;
 use super::{OpenLab, past, requests, subjects};
 use api::{SECOND_US, Timestamp};
 use lesson::Player;
-use lesson::coaching::waiting::end_of_sleep;
+use lesson::explanations::waiting::end_of_sleep;
 use support::Rc;
 use terminal::TerminalView;
 use wire::rehearsing::DeployedStack;

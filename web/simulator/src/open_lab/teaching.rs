@@ -4,7 +4,7 @@
 use super::watcher::{Transient, Watcher};
 use super::{OpenLab, leads, subjects};
 use crate::host;
-use lesson::coaching::waiting::hang;
+use lesson::explanations::waiting::hang;
 use lesson::format::markdown::blocks;
 use lesson::{Forecast, Message, MessageFrom, Player};
 use locale::{Language, say};

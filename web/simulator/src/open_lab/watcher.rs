@@ -13,7 +13,7 @@ use super::volumes::Undiscovered;
 use crate::host;
 use api::Timestamp;
 use lab::RequestId;
-use lesson::coaching::file_error::FileError;
+use lesson::explanations::file_error::FileError;
 use lesson::playthrough::{Cause, Observer};
 use lesson::work::{TimedInput, UserInput};
 use lesson::{Forecast, Happened, LabWord, Playthrough};

@@ -4,7 +4,7 @@
 use super::OpenLab;
 use super::watcher::Watcher;
 use api::{Task, TaskState};
-use lesson::coaching::file_error::FileError;
+use lesson::explanations::file_error::FileError;
 use lesson::work::{TimedInput, UserInput};
 use support::Rc;
 use terminal::{Finished, Workbench, WorkbenchInput};

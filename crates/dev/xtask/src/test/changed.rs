@@ -12,8 +12,13 @@ use crate::common::{git, say};
 const FOLDERS: [&str; 2] = ["lessons/", "tests/"];
 
 /// The programs that have such cases.
-const PROGRAMS: [&str; 5] =
-    ["harness/kept", "harness/transcripts", "runner/attempts", "runner/lessons", "runner/tricks"];
+const PROGRAMS: [&str; 5] = [
+    "harness/kept",
+    "harness/transcripts",
+    "runner/attempts",
+    "runner/lessons",
+    "runner/mutations",
+];
 
 pub(super) fn test(run: &Run) -> Result<Done> {
     let names = names_in(run, &FOLDERS)?;

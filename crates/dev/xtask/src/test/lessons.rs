@@ -35,7 +35,7 @@ pub(super) fn named(run: &Run, wanted: &dyn Fn(&str) -> bool) -> Result<Done> {
 
 fn validate(run: &Run, files: &[PathBuf]) -> Result<Done> {
     ensure!(!files.is_empty(), "no lesson has that name");
-    // The tricks that `--quick` leaves out are a sweep among the native tests.
+    // The mutations that `--quick` leaves out are a sweep among the native tests.
     let done = quiet(run.command("enxame")?.args(["check", "--quick"]).args(files))?;
     // A checker that accepts everything would accept this too.
     let nothing = run.command("enxame")?.args(["check", "lessons/no-such-lesson.md"]).output()?;

@@ -10,7 +10,7 @@ pub(super) const LAYERS: Layers = Layers {
         &["script"],
         &["checks"],
         &["format"],
-        &["coaching"],
+        &["explanations"],
         &["player"],
         &["work"],
         &["playthrough"],

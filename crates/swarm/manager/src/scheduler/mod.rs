@@ -13,17 +13,17 @@
 //! `scheduler.slots`: for each task by slot, one `pick` among the places left, listed by host
 //! name, then id, unless they are all the same).
 //!
-//! **Left out:** volumes of CSI plugins (they came after 20.10).
+//! **Remaining out:** volumes of CSI plugins (they came after 20.10).
 //!
 //! **Invariant:** never looks at limits, only at reservations.
 
 pub(crate) mod constraint;
 mod filter;
-mod left;
 pub(crate) mod nodeinfo;
 mod nodeset;
 #[cfg(test)]
-mod plain;
+mod reference_impl;
+mod remaining;
 mod single;
 mod spread;
 
@@ -33,10 +33,10 @@ use crate::{Store, TaskLabel, Trace};
 use api::{NodeId, Object, ServiceId, Task, TaskId, TaskState, Timestamp, Version};
 use filter::Pipeline;
 pub use filter::{Refusal, refusals};
-use left::Left;
 use nodeinfo::{NodeInfo, VersionedService};
 use nodeset::Kept;
 pub(crate) use nodeset::NodeSet;
+use remaining::Remaining;
 use sim::Stream;
 use single::Best;
 use spread::{Spread, Tie};
@@ -428,7 +428,7 @@ struct Choice {
 /// which Go does in any order.
 fn draw_placed(draws: &mut Stream, tasks: usize, places: usize) -> Vec<bool> {
     let mut placed = vec![false; tasks];
-    let mut left = Left::all(tasks);
+    let mut left = Remaining::all(tasks);
     for _ in 0..places {
         let drawn = draws.pick(left.count()).and_then(|index| left.nth(index));
         let Some(index) = drawn else { break };
@@ -449,7 +449,7 @@ fn can_trade_places(group: &[Rc<Task>]) -> bool {
 /// Draws for each task one of the places left, unless those are all the same.
 fn draw_places(draws: &mut Stream, mut places: Vec<usize>) -> Vec<usize> {
     places.sort_unstable();
-    let mut left = Left::all(places.len());
+    let mut left = Remaining::all(places.len());
     let mut drawn = Vec::with_capacity(places.len());
     let place = |index: Option<usize>| index.and_then(|index| places.get(index)).copied();
     let (mut low, mut high) = (left.nth(0), left.nth(left.count().saturating_sub(1)));

@@ -6,8 +6,8 @@
 
 use super::Choice;
 use super::filter::Pipeline;
-use super::left::Left;
 use super::nodeset::{NodeSet, Rank};
+use super::remaining::Remaining;
 use super::spread::Tie;
 use crate::Store;
 use api::Task;
@@ -20,7 +20,7 @@ pub(super) struct Best<'a> {
     /// Recent failures by position.
     failures: Vec<u64>,
     /// The best rank first.
-    by_rank: Vec<(Rank, Left)>,
+    by_rank: Vec<(Rank, Remaining)>,
     rank_of: Vec<Option<Rank>>,
     /// Why none passes.
     refusal: Option<String>,
@@ -86,7 +86,7 @@ impl<'a> Best<'a> {
 
     fn judge(&mut self, nodes: &NodeSet, at: usize) {
         let Some(now) = self.rank_of.get_mut(at) else { return };
-        let find = |all: &[(Rank, Left)], rank| all.binary_search_by_key(&rank, |(of, _)| *of);
+        let find = |all: &[(Rank, Remaining)], rank| all.binary_search_by_key(&rank, |(of, _)| *of);
         if let Some(rank) = now.take()
             && let Ok(index) = find(&self.by_rank, rank)
             && let Some((_, equals)) = self.by_rank.get_mut(index)
@@ -101,7 +101,7 @@ impl<'a> Best<'a> {
             let rank = nodes.rank(at, self.kind.service_id, failures);
             *now = Some(rank);
             let index = find(&self.by_rank, rank).unwrap_or_else(|index| {
-                self.by_rank.insert(index, (rank, Left::none(nodes.len())));
+                self.by_rank.insert(index, (rank, Remaining::none(nodes.len())));
                 index
             });
             if let Some((_, equals)) = self.by_rank.get_mut(index) {

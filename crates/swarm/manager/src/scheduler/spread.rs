@@ -9,9 +9,9 @@
 //! preferences with which a pass begins, and which therefore gets an odd task.
 
 use super::filter::Pipeline;
-use super::left::Left;
 use super::nodeinfo::NodeInfo;
 use super::nodeset::{NodeSet, Rank};
+use super::remaining::Remaining;
 use api::{ServiceId, Task};
 use litemap::LiteMap;
 use sim::Streams;
@@ -35,7 +35,7 @@ pub(super) struct Tie {
 
 impl Tie {
     /// A draw of one of what is left; `at` tells the position of an index.
-    pub(super) fn of(left: &Left, chosen: usize, at: impl Fn(usize) -> usize) -> Self {
+    pub(super) fn of(left: &Remaining, chosen: usize, at: impl Fn(usize) -> usize) -> Self {
         let listed = if left.count() <= LISTED { left.count() } else { 0 };
         let nodes = (0..listed).filter_map(|index| left.nth(index)).map(&at).collect();
         Self { of: left.count(), nodes, chosen: at(chosen) }
@@ -185,7 +185,7 @@ impl Spread<'_> {
         let mut order = Vec::new();
         let draws = self.rng.stream("scheduler");
         for equals in by_rank.into_values() {
-            let mut left = Left::all(equals.len);
+            let mut left = Remaining::all(equals.len);
             while left.count() > 0 && order.len() < count {
                 let index = match left.count() {
                     1 => left.nth(0),

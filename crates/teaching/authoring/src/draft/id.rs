@@ -1,7 +1,7 @@
 //! The id of a new lesson, which also names its file and so must be none of our course.
 
 use super::write;
-use lesson::coaching::common::is_common;
+use lesson::explanations::common::is_common;
 use lesson::format::course::is_file_name;
 
 /// An id from a title. It is empty if the title has no letter and no digit.

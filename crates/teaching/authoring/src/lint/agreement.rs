@@ -127,7 +127,7 @@ fn in_place_of<'a>(word: &str, tokens: &BTreeSet<&'a str>) -> Option<&'a str> {
             .min_by_key(|token| token.len())
             .filter(|_| value.starts_with(|c: char| c.is_ascii_lowercase()))
     } else if word.contains(|c: char| c.is_ascii_digit() || c.is_ascii_uppercase())
-        || lesson::coaching::typos::TABLE
+        || lesson::explanations::typos::TABLE
             .iter()
             .any(|row| row.flag == word || row.command.contains(word))
     {

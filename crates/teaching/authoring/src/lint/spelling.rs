@@ -22,7 +22,7 @@ const GROUPS: [&str; 7] = ["service", "node", "stack", "swarm", "network", "secr
 const ALIASES: [&str; 7] = ["list", "remove", "up", "down", "help", "compose", "buildx"];
 
 pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
-    let (known, machines) = (&*lesson::coaching::typos::TABLE, lesson.machines());
+    let (known, machines) = (&*lesson::explanations::typos::TABLE, lesson.machines());
     let played = lines(text)
         .into_iter()
         .filter(|line| matches!(line.1, At::Block(info) if info != "wrong" && info != "feedback"));
@@ -162,7 +162,7 @@ fn foreign_flag<'a>(command: &'a str, known: &[Coverage]) -> Option<&'a str> {
     let rest = command.strip_prefix("docker ").filter(|rest| !rest.contains(['*', '?']))?;
     let words: Vec<&str> =
         rest.split(['|', ';', '&', '$', '"', '\'']).next()?.split([' ', '=']).collect();
-    let path = lesson::coaching::typos::path_of(&words)?;
+    let path = lesson::explanations::typos::path_of(&words)?;
     // Later options may belong to the container's program.
     let runs = ["run", "create", "exec"].iter().any(|verb| path.ends_with(verb));
     let after = words.iter().skip(path.split(' ').count());

@@ -32,7 +32,7 @@ const STATES: &[&str] = &[
 ];
 
 /// Columns that have one of a few values.
-pub(crate) const VALUES: [(Kind, &str, &[&str]); 21] = [
+pub(crate) const COLUMN_VALUES: [(Kind, &str, &[&str]); 21] = [
     (Kind::Network, "encrypted", &["yes", "no"]),
     (Kind::Network, "attachable", &["yes", "no"]),
     (Kind::Machine, "firewall", &["on", "off"]),
@@ -396,7 +396,7 @@ impl<'a> Look<'a> {
                 help,
             );
         }
-        let known = VALUES.iter().find(|row| (row.0, row.1) == (kind, field));
+        let known = COLUMN_VALUES.iter().find(|row| (row.0, row.1) == (kind, field));
         let known = known.map_or(&[][..], |row| row.2);
         let first = text.split(' ').next().unwrap_or(text);
         match (kind, field) {
@@ -410,7 +410,7 @@ impl<'a> Look<'a> {
             _ if known.is_empty() || known.iter().any(|k| k.eq_ignore_ascii_case(first)) => {}
             _ => {
                 let has = |values: &[&str]| values.iter().any(|v| v.eq_ignore_ascii_case(text));
-                let help = match VALUES.iter().find(|row| row.0 == kind && has(row.2)) {
+                let help = match COLUMN_VALUES.iter().find(|row| row.0 == kind && has(row.2)) {
                     Some((_, column, _)) => {
                         say!(
                             "advice.impossible-value.of-another",

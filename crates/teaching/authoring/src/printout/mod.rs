@@ -4,7 +4,7 @@
 mod article;
 pub mod html;
 mod markdown;
-pub(crate) mod pages;
+pub(crate) mod site_pages;
 
 use crate::draft::sandbox::{Stage, wait};
 use lesson::Lesson;

@@ -11,7 +11,7 @@ pub(super) use known::{Known, Texts};
 
 use super::Offer;
 use super::offers::parsed;
-use crate::lint::steps::VALUES;
+use crate::lint::steps::COLUMN_VALUES;
 use lesson::checks::condition::{Cmp, Condition, Kind, Object, Select, Sight, Value, Visit, Where};
 use lesson::checks::flags::as_typed;
 
@@ -175,7 +175,7 @@ impl Term {
     /// The parts of the value that are chosen one by one.
     fn parts(&self, known: &Known<'_>) -> Vec<String> {
         let (column, text) = (self.column.as_str(), self.text());
-        let is_state = VALUES.iter().any(|(_, own, _)| *own == column)
+        let is_state = COLUMN_VALUES.iter().any(|(_, own, _)| *own == column)
             || DESCRIBED.iter().any(|end| column.ends_with(end));
         let is_exact = matches!(self.cmp, Cmp::Eq | Cmp::Glob) || column == "node";
         if is_state || !is_exact {

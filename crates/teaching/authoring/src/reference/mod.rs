@@ -3,7 +3,7 @@
 
 mod words;
 
-use crate::lint::steps::VALUES;
+use crate::lint::steps::COLUMN_VALUES;
 use lesson::checks::columns;
 use lesson::checks::condition::Kind;
 use lesson::checks::facts::facts;
@@ -61,7 +61,7 @@ pub fn markdown(language: Language) -> String {
             } else {
                 format!("{word}[{test}] exists")
             };
-            let known = VALUES.iter().find(|row| (row.0, row.1) == (kind, column));
+            let known = COLUMN_VALUES.iter().find(|row| (row.0, row.1) == (kind, column));
             let known = known.map(|row| row.2.join(", ")).unwrap_or_default();
             out.push_str(&format!("| `{column}` | `{example}` | {known} |\n"));
         }

@@ -6,10 +6,10 @@ use crate::lint::guesses::{faults, replace_by};
 use lesson::checks::condition::{
     Cmp, Condition, End, Kind, Line, Object, Response, Rule, Select, Sight, Value, Where,
 };
-use lesson::checks::eval::{Scene, glob, typed};
+use lesson::checks::eval::{CheckContext, glob, typed};
 use lesson::checks::notes::noted;
-use lesson::coaching::common;
-use lesson::coaching::waiting::INTERRUPTED;
+use lesson::explanations::common;
+use lesson::explanations::waiting::INTERRUPTED;
 use lesson::format::diagnostic::{meant_or_all, nearest};
 use lesson::format::names::image_help;
 use lesson::format::transcript::{FORMS, VERBS, matches};
@@ -454,13 +454,13 @@ fn instead(condition: &Condition, then: bool, origins: &Origins<'_>, run: &Run) 
     })
 }
 
-fn has_old_tasks(object: &Object, scene: &Scene<'_>) -> bool {
+fn has_old_tasks(object: &Object, scene: &CheckContext<'_>) -> bool {
     let all = scene.select(object).unwrap_or_default();
     all.iter().any(|task| task.field("desired").is_some_and(|desired| desired == "shutdown"))
 }
 
 /// Why a port does not answer as a condition wants.
-fn ports(asked: u16, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<String> {
+fn ports(asked: u16, origins: &Origins<'_>, scene: &CheckContext<'_>) -> Option<String> {
     let answers = |port| {
         let (method, path, wanted) = ("GET".into(), "/".into(), Response::Status(200));
         scene.judge(&Condition::Http { method, at: Where::Any, port, path, cmp: Cmp::Eq, wanted })
@@ -503,7 +503,7 @@ fn commands(glob: &Value, condition: &Condition, run: &Run) -> String {
 }
 
 /// Why a selector finds nothing.
-fn absent(object: &Object, origins: &Origins<'_>, scene: &Scene<'_>) -> Option<String> {
+fn absent(object: &Object, origins: &Origins<'_>, scene: &CheckContext<'_>) -> Option<String> {
     if !scene.select(object)?.is_empty() {
         return None;
     }
@@ -550,7 +550,7 @@ fn values(
     object: &Object,
     field: &str,
     origins: &Origins<'_>,
-    scene: &Scene<'_>,
+    scene: &CheckContext<'_>,
 ) -> Option<String> {
     let facts = scene.select(object)?;
     let mut values: Vec<String> = facts.iter().filter_map(|fact| fact.field(field)).collect();

@@ -2,7 +2,7 @@
 
 use crate::checks::condition::{After, Condition};
 use crate::checks::during::{PROXY_US, typist};
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::trial::Tried;
 use api::SECOND_US;
 use lab::Fault;
@@ -25,7 +25,11 @@ const PAUSE_US: u64 = 2 * SECOND_US;
 const IN_A_ROW: u32 = 3;
 
 /// Runs the trial of a line; none if it cannot begin.
-pub(super) fn run(after: &After, conditions: &[Condition], scene: &Scene<'_>) -> Option<Tried> {
+pub(super) fn run(
+    after: &After,
+    conditions: &[Condition],
+    scene: &CheckContext<'_>,
+) -> Option<Tried> {
     let mut workbench = scene.world.workbench()?.clone();
     // The result must not depend on what the terminals and the swarm are in the middle of.
     workbench.input(WorkbenchInput::Tidy);
@@ -54,7 +58,7 @@ pub(super) fn run(after: &After, conditions: &[Condition], scene: &Scene<'_>) ->
     wait(&mut workbench, REST_US, &|workbench| workbench.lab().swarm_quiet());
     let mut held = 0;
     for _ in 0..LOOKS {
-        let then = Scene { world: &workbench, ..*scene };
+        let then = CheckContext { world: &workbench, ..*scene };
         let holds = conditions.iter().any(|condition| then.judge(condition) == Some(true));
         held = if holds { held + 1 } else { 0 };
         if held == IN_A_ROW {

@@ -1,7 +1,10 @@
 //! The columns that a check may ask of each kind of object, and how each is read.
 //!
-//! The names are a list of their own because a lesson's text is read before the part of the
-//! program that reads objects has loaded.
+//! A new column is a row in its kind's table. Add it to [`ONLY_IN_LAB`] unless the driver of real
+//! machines fills it too. If it has only a few values, list them in the lint's `COLUMN_VALUES`.
+//!
+//! Each table also yields a list of names alone. The page parses a lesson before it has downloaded
+//! the wasm chunk that reads the objects.
 
 use crate::checks::condition::Kind;
 use crate::checks::exposure;
@@ -19,7 +22,7 @@ pub(crate) const COMMON: [&str; 2] = ["id", "name"];
 pub(crate) const FRACTIONS: [&str; 2] = ["replicas", "running"];
 
 /// Columns whose name goes on behind a dot, with the kinds that have them.
-const OPEN: [(Kind, &str); 6] = [
+const PREFIXED: [(Kind, &str); 6] = [
     (Kind::Node, "label."),
     (Kind::Service, "target."),
     (Kind::Service, "data."),
@@ -62,7 +65,7 @@ pub fn has(kind: Kind, column: &str) -> bool {
 
 /// The beginnings of a kind's columns whose name goes on behind a dot.
 pub fn prefixes(kind: Kind) -> impl Iterator<Item = &'static str> {
-    OPEN.iter().filter(move |(own, _)| *own == kind).map(|(_, prefix)| *prefix)
+    PREFIXED.iter().filter(move |(own, _)| *own == kind).map(|(_, prefix)| *prefix)
 }
 
 /// Whether real machines cannot be asked for a column.
@@ -87,7 +90,7 @@ macro_rules! columns {
     };
 }
 
-/// The columns of a kind, beside [`COMMON`], [`OPEN`] and the paths of `docker inspect`.
+/// The columns of a kind, beside [`COMMON`], [`PREFIXED`] and the paths of `docker inspect`.
 const fn own(kind: Kind) -> &'static [&'static str] {
     match kind {
         Kind::Node => NODE,

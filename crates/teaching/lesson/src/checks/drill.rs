@@ -6,7 +6,7 @@
 use crate::checks::condition::{Condition, Drill, Line, Where};
 use crate::checks::during::Request;
 use crate::checks::environment::Page;
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::trial::Tried;
 use locale::say;
 use rehearsal::traffic::{PATIENCE_US, Traffic};
@@ -22,17 +22,17 @@ const PAUSE_US: u64 = 2_000_000;
 const COMMAND_US: u64 = 300_000_000;
 
 /// The number of the step's last command that asks for the drill, unless a change has followed it.
-pub(crate) fn request(line: &Line, scene: &Scene<'_>) -> Option<usize> {
+pub(crate) fn request(line: &Line, scene: &CheckContext<'_>) -> Option<usize> {
     let changes = scene.done.last()?.changes;
     let mut recent = scene.done.iter().enumerate().rev().take_while(|it| it.1.changes == changes);
     recent.find_map(|(number, done)| {
-        let alone = Scene { done: std::slice::from_ref(done), ..*scene };
+        let alone = CheckContext { done: std::slice::from_ref(done), ..*scene };
         holds(line, &alone).then_some(number)
     })
 }
 
 /// Runs the drill of a line; none outside a lab.
-pub(super) fn run(line: &Line, drill: &Drill, scene: &Scene<'_>) -> Option<Tried> {
+pub(super) fn run(line: &Line, drill: &Drill, scene: &CheckContext<'_>) -> Option<Tried> {
     if request(line, scene).is_none() {
         return Some(Tried::Stopped(scene.fill(&drill.invitation)));
     }
@@ -46,19 +46,19 @@ pub(super) fn run(line: &Line, drill: &Drill, scene: &Scene<'_>) -> Option<Tried
     })
 }
 
-fn holds(line: &Line, scene: &Scene<'_>) -> bool {
+fn holds(line: &Line, scene: &CheckContext<'_>) -> bool {
     line.conditions.iter().any(|condition| scene.judge(condition) == Some(true))
 }
 
 /// What the learner is told of a stage that has failed.
-fn objection(stage: &Line, scene: &Scene<'_>) -> String {
+fn objection(stage: &Line, scene: &CheckContext<'_>) -> String {
     scene.fill(if stage.message.is_empty() { &stage.source } else { &stage.message })
 }
 
 /// A drill under way. An error is the message with which it stops.
 struct Play<'a> {
     workbench: Workbench,
-    scene: &'a Scene<'a>,
+    scene: &'a CheckContext<'a>,
     /// The requests of the latest `keep` line.
     visitor: Option<(&'a Line, Traffic<Request<'a>>)>,
 }
@@ -94,7 +94,7 @@ impl<'a> Play<'a> {
     }
 
     fn first_machine(&self, at: &Where) -> Option<String> {
-        let now = Scene { world: &self.workbench, ..*self.scene };
+        let now = CheckContext { world: &self.workbench, ..*self.scene };
         now.asked(at).first().map(|name| (*name).to_owned())
     }
 
@@ -115,7 +115,7 @@ impl<'a> Play<'a> {
         let (since, mut held_since) = (self.workbench.now(), None);
         loop {
             let now = self.workbench.now();
-            let is_true = holds(stage, &Scene { world: &self.workbench, ..*self.scene });
+            let is_true = holds(stage, &CheckContext { world: &self.workbench, ..*self.scene });
             held_since = held_since.or(Some(now)).filter(|_| is_true);
             match held_since {
                 Some(then) if now.since_us(then) >= stable_us => return Ok(()),

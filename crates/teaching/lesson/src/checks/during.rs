@@ -2,7 +2,7 @@
 
 use crate::checks::condition::{Cmp, Condition, During, Line, Response, Strike, Where};
 use crate::checks::environment::Page;
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::trial::Tried;
 use lab::{Fault, HttpReply, RequestId};
 use rehearsal::traffic::{Address, End, SLOW_US, TICK_US, Traffic, Watch};
@@ -14,7 +14,7 @@ pub(super) const PROXY_US: u64 = 16_000_000;
 /// The request of an `http` condition.
 #[derive(Clone, Copy)]
 pub(super) struct Request<'a> {
-    pub(super) scene: &'a Scene<'a>,
+    pub(super) scene: &'a CheckContext<'a>,
     pub(super) page: Page<'a>,
     pub(super) cmp: Cmp,
     pub(super) wanted: &'a Response,
@@ -31,7 +31,7 @@ impl Address for Request<'_> {
 }
 
 /// Runs the trial of a line; none if it cannot begin.
-pub(super) fn run(line: &Line, scene: &Scene<'_>) -> Option<Tried> {
+pub(super) fn run(line: &Line, scene: &CheckContext<'_>) -> Option<Tried> {
     let [Condition::Http { at, port, path, cmp, wanted, .. }] = line.conditions.as_slice() else {
         return None;
     };

@@ -207,7 +207,7 @@ pub(super) fn data_behind(
 ) -> Option<String> {
     let mut lab = workbench.lab().scratch_copy();
     let is_well = matches!(visit(&mut lab, host, page), Reply::Answer(..400, _));
-    super::data::held(&lab, &|_| is_well, name, Some(workbench.now()))
+    super::databases::held(&lab, &|_| is_well, name, Some(workbench.now()))
 }
 
 impl Environment for Workbench {

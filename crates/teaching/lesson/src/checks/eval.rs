@@ -8,11 +8,11 @@ use crate::checks::condition::{
 use crate::checks::environment::{Environment, Page, Reply, data_behind};
 use crate::checks::errors::{self, wordings};
 use crate::checks::facts::{Fact, NO_TAG, facts, files_at};
-use crate::checks::follows::follows;
 use crate::checks::hashed_answer;
 use crate::checks::notes::{noted, noted_error};
 use crate::checks::reference::fill;
 use crate::checks::shown::may_show;
+use crate::checks::stack_file::follows;
 use crate::checks::trial::{Tried, printed_by, rehearsed};
 use crate::checks::typed_value;
 use crate::checks::visit::Sent;
@@ -49,7 +49,7 @@ impl Binding {
 
 /// A command that ended during a step, with the role its machine had.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Done {
+pub(crate) struct EndedCommand {
     pub(crate) finished: Finished,
     /// `manager`, `worker`, or empty outside a swarm.
     pub(crate) role: String,
@@ -63,13 +63,13 @@ pub(crate) struct Done {
     pub(crate) sights: Vec<Sight>,
 }
 
-/// All that asserts are judged on.
+/// All that conditions are evaluated on.
 #[derive(Clone, Copy)]
-pub struct Scene<'a> {
+pub struct CheckContext<'a> {
     pub(crate) world: &'a dyn Environment,
     pub(crate) bindings: &'a LiteMap<String, Binding>,
     /// Commands of the step (after a `then`, from its start on).
-    pub(crate) done: &'a [Rc<Done>],
+    pub(crate) done: &'a [Rc<EndedCommand>],
     pub(crate) answers: &'a BTreeMap<String, String>,
     /// Attempts so far, for `after N attempts`.
     pub(crate) attempts: i64,
@@ -83,7 +83,7 @@ pub struct Scene<'a> {
     pub(crate) was: &'a [(Condition, String)],
 }
 
-impl<'a> Scene<'a> {
+impl<'a> CheckContext<'a> {
     /// A field of a bound object (or of `swarm`), live while it exists, else as last seen.
     pub(crate) fn look_up(&self, reference: &Reference) -> Option<String> {
         let field = reference.field.as_deref();
@@ -377,7 +377,7 @@ impl<'a> Scene<'a> {
     /// work, and without `failing` its exit status must be 0. A rule speaks of whatever was typed.
     pub(crate) fn ran(
         &self,
-        done: &Done,
+        done: &EndedCommand,
         pattern: &str,
         on: Option<&Where>,
         failing: bool,

@@ -5,7 +5,7 @@
 
 use crate::checks::command_effect::{is_deed, repeats_itself};
 use crate::checks::condition::{Kind, Object, Sight, Value};
-use crate::checks::eval::{Scene, glob};
+use crate::checks::eval::{CheckContext, glob};
 use crate::checks::facts::Fact;
 use terminal::Finished;
 
@@ -119,7 +119,7 @@ fn printed_of<'c>(command: &'c Finished, fact: &Fact<'_>) -> Vec<&'c str> {
     rows
 }
 
-impl Scene<'_> {
+impl CheckContext<'_> {
     /// Whether a command that has just ended showed one of these objects.
     pub(crate) fn shows_object(
         &self,

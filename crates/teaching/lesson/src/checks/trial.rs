@@ -1,7 +1,7 @@
 //! Checks that live through time in another lab: `during`, `after`, `next`, `try` and `rehearsal`.
 
 use crate::checks::condition::{Condition, Line};
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::{after, drill, during};
 use crate::script::setup::rehearsal_workbench;
 use api::NodeRole;
@@ -71,7 +71,7 @@ impl Tried {
 
 /// A number that changes when a line's trial must run again: a hash of the stack file for a
 /// `rehearsal`, the learner's request for a drill, and else the count of the step's changes.
-pub(crate) fn grounds(line: &Line, scene: &Scene<'_>) -> u64 {
+pub(crate) fn grounds(line: &Line, scene: &CheckContext<'_>) -> u64 {
     if line.drill.is_some() {
         return drill::request(line, scene).map_or(0, |number| number as u64 + 1);
     }
@@ -83,7 +83,7 @@ pub(crate) fn grounds(line: &Line, scene: &Scene<'_>) -> u64 {
 }
 
 /// Runs the trial of a line.
-pub(crate) fn trial(line: &Line, scene: &Scene<'_>) -> Tried {
+pub(crate) fn trial(line: &Line, scene: &CheckContext<'_>) -> Tried {
     let tried = match line.conditions.as_slice() {
         [Condition::Rehearsal { machine, path, without }] => scene
             .world

@@ -2,7 +2,7 @@
 
 use crate::checks::condition::{End, Server, Visit, Where};
 use crate::checks::environment::{Environment, Reply};
-use crate::checks::eval::{Scene, glob};
+use crate::checks::eval::{CheckContext, glob};
 use lab::request_trace::{Cause, RequestTrace, Scheme, Seen, Station};
 use lab::{Machine, RequestId};
 use terminal::{Finished, Workbench};
@@ -115,7 +115,7 @@ impl Sent {
     }
 }
 
-impl Scene<'_> {
+impl CheckContext<'_> {
     /// Whether one of the scene's commands has sent such a request.
     pub(crate) fn has_visited(&self, visit: &Visit) -> bool {
         self.done.iter().flat_map(|done| &done.sent).any(|sent| {

@@ -13,13 +13,13 @@ pub mod script;
 mod unpassed;
 pub mod view;
 
-use crate::coaching::source::MessageFrom;
+use crate::explanations::source::MessageFrom;
 pub use unpassed::Failure;
 
 use crate::checks::condition::Line;
 use crate::checks::environment::Environment;
-use crate::checks::eval::Scene;
-use crate::coaching::explain::Reason;
+use crate::checks::eval::CheckContext;
+use crate::explanations::explain::Reason;
 use crate::format::lesson::{Lesson, Step};
 use api::Timestamp;
 use coach::{Coach, reason};
@@ -149,7 +149,7 @@ impl Player {
 
     /// What conditions are judged on: the world, and the commands of this step from the `from`th
     /// on.
-    pub fn scene<'a>(&'a self, world: &'a dyn Environment, from: usize) -> Scene<'a> {
+    pub fn scene<'a>(&'a self, world: &'a dyn Environment, from: usize) -> CheckContext<'a> {
         self.judge.scene(world, from)
     }
 

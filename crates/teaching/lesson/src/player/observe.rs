@@ -4,8 +4,8 @@ use super::Player;
 use super::judge::{Attempt, Before};
 use crate::MessageFrom;
 use crate::checks::environment::Environment;
-use crate::coaching::common;
-use crate::coaching::misread::misread;
+use crate::explanations::common;
+use crate::explanations::misread::misread;
 use api::Timestamp;
 use terminal::{Finished, Workbench, WorkbenchInput};
 

@@ -4,7 +4,7 @@ use crate::checks::condition::{Condition, Line, Object, Reference, Select};
 use crate::checks::environment::Environment;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
-use crate::coaching::explain::{self, Look, UNKNOWN};
+use crate::explanations::explain::{self, Look, UNKNOWN};
 use crate::format::ask::Ask;
 use crate::format::lesson::{Lesson, Step};
 use crate::format::markdown::{Block, Inline};

@@ -2,7 +2,7 @@
 
 use super::Happened;
 use super::replay::Played;
-use crate::coaching::failure;
+use crate::explanations::failure;
 use crate::player::Player;
 use crate::script::transcript::Action;
 use api::Timestamp;

@@ -136,16 +136,16 @@ fn lesson(language: Language, sheet: &Sheet<'_>, out: &mut Vec<Html>) {
     out.push(text("h3", &sheet.first.title));
     out.push(text("p", &say!(language => "files.finished-by", done = sheet.finished(), all)));
     let mut last_title = None;
-    for hurdle in sheet.hurdles() {
-        let (title, count) = match hurdle.stopped {
-            0 => (text!(language => "files.stumbled"), hurdle.stumbled),
+    for difficult in sheet.difficult_steps() {
+        let (title, count) = match difficult.stopped {
+            0 => (text!(language => "files.stumbled"), difficult.stumbled),
             count => (text!(language => "files.stuck"), count),
         };
         if last_title.replace(title) != Some(title) {
             out.push(text("h4", title));
         }
-        out.push(text("p", &[hurdle.heading, ": ", &of(language, count, all)].concat()));
-        let reasons = hurdle.reasons(language).iter().map(|reason| text("li", reason)).collect();
+        out.push(text("p", &[difficult.heading, ": ", &of(language, count, all)].concat()));
+        let reasons = difficult.reasons(language).iter().map(|reason| text("li", reason)).collect();
         out.push(tag("ul", &[("class", "hurdle")], reasons));
     }
 }

@@ -1,4 +1,4 @@
-//! The objects that asserts speak of, read from what the workbench shows, under Docker's column
+//! The objects that conditions speak of, read from what the workbench shows, under Docker's column
 //! names.
 //!
 //! Nothing goes through the client. Objects of the swarm are those the freshest living manager
@@ -12,7 +12,7 @@ use crate::checks::columns::Network;
 use crate::checks::condition::Kind;
 use crate::checks::environment::{Environment, Row, Source};
 use crate::checks::flags::Setting;
-use crate::checks::{columns, data};
+use crate::checks::{columns, databases};
 use api::{Task, Timestamp};
 use docker::Inspected;
 use lab::registry::ImageData;
@@ -433,7 +433,7 @@ impl Fact<'_> {
         match (self.thing, column) {
             (Thing::Node(node), "label") => node.spec.annotations.labels.get(rest).cloned(),
             (Thing::Container(_, container), "data") => {
-                data::held(lab, &|id| id == container.id, rest, None)
+                databases::held(lab, &|id| id == container.id, rest, None)
             }
             (Thing::Service(view), "data") => {
                 let tasks = self.view.swarm.as_deref()?.tasks.iter().filter(|task| {
@@ -441,7 +441,7 @@ impl Fact<'_> {
                         && task.desired_state == api::TaskState::Running
                 });
                 let own = tasks.filter_map(|task| Some(task.status.container.as_ref()?.id));
-                data::held(lab, &|id| own.clone().any(|it| it == id), rest, None)
+                databases::held(lab, &|id| own.clone().any(|it| it == id), rest, None)
             }
             (Thing::Service(view), "target") => columns::target(&view.service, rest),
             (Thing::Image(_, data, _), "file") => {

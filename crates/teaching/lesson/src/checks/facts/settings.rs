@@ -3,7 +3,7 @@
 use super::{Fact, Thing};
 use crate::checks::condition::Kind;
 use crate::checks::flags::{self, Setting};
-use crate::checks::follows::STACK_LABEL;
+use crate::checks::stack_file::STACK_LABEL;
 use lab::{ContainerView, MachineView};
 
 /// The networks that come with a machine or a swarm.

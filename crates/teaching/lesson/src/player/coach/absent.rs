@@ -4,7 +4,7 @@
 
 use crate::checks::columns::FRACTIONS;
 use crate::checks::condition::{Condition, Kind, Line, Object, Select};
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::facts::hostname;
 use api::{Task, TaskState};
 use lab::{SwarmView, View};
@@ -45,7 +45,7 @@ impl Absence {
 }
 
 /// A fact for each absent machine whose tasks an unmet line counts or misses.
-pub(super) fn machines(line: &Line, scene: &Scene<'_>) -> BTreeSet<String> {
+pub(super) fn machines(line: &Line, scene: &CheckContext<'_>) -> BTreeSet<String> {
     let mut facts = BTreeSet::new();
     let view = scene.world.view();
     let Some(swarm) = view.swarm.as_deref().filter(|_| !line.mode.never) else { return facts };
@@ -68,7 +68,12 @@ pub(super) fn machines(line: &Line, scene: &Scene<'_>) -> BTreeSet<String> {
     facts
 }
 
-fn is_upset_by(condition: &Condition, task: &Task, swarm: &SwarmView, scene: &Scene<'_>) -> bool {
+fn is_upset_by(
+    condition: &Condition,
+    task: &Task,
+    swarm: &SwarmView,
+    scene: &CheckContext<'_>,
+) -> bool {
     let Some((object, service)) = condition.object().zip(task.service_id) else { return false };
     let has = |object: &Object, id: String| {
         scene.select(object).is_some_and(|all| all.iter().any(|fact| fact.id == id))

@@ -6,8 +6,8 @@ use super::situation::{Advice, Situation};
 use super::timer::{FORGOTTEN_MS, STUCK_MS};
 use super::{Coach, Ground, command};
 use crate::checks::environment::Environment;
-use crate::checks::eval::Done;
-use crate::coaching::failure::is_refused;
+use crate::checks::eval::EndedCommand;
+use crate::explanations::failure::is_refused;
 use crate::player::judge::{Attempt, Before, Judge};
 use api::Timestamp;
 use terminal::Finished;
@@ -167,7 +167,9 @@ impl Coach {
 
 /// A refused command has changed nothing.
 fn has_changed_lab(judge: &Judge, by: Attempt<'_>) -> bool {
-    let Some(Done { finished, .. }) = judge.command_of(by) else { return by == Attempt::Fault };
+    let Some(EndedCommand { finished, .. }) = judge.command_of(by) else {
+        return by == Attempt::Fault;
+    };
     let is_systemctl = name(&finished.words) == "systemctl";
     let inputs = finished.changes_state || is_systemctl || terminal::is_fault(&finished.words);
     finished.changed_files || inputs && !is_refused(finished)

@@ -5,7 +5,7 @@ use super::{Coach, reason};
 use crate::checks::capture::Words;
 use crate::checks::condition::{Condition, Loss, Rule};
 use crate::checks::environment::Environment;
-use crate::checks::eval::{Done, Scene};
+use crate::checks::eval::{CheckContext, EndedCommand};
 use crate::player::judge::{Before, Judge, Whole};
 use crate::player::{Message, State};
 use api::Timestamp;
@@ -41,7 +41,7 @@ struct Failure {
 }
 
 impl Ground {
-    pub(super) fn of_attempt(at: Timestamp, command: Option<&Done>, judge: &Judge) -> Self {
+    pub(super) fn of_attempt(at: Timestamp, command: Option<&EndedCommand>, judge: &Judge) -> Self {
         let failure = command.filter(|done| done.finished.failed()).map(|done| Failure {
             command: name(&done.finished.words),
             is_mistyped_look: !docker::changes_state(path(&done.finished.words))
@@ -78,7 +78,7 @@ impl Ground {
 
     /// Whether the cluster no longer gives this reason.
     pub(super) fn is_mended(&self, judge: &Judge, world: &dyn Environment) -> bool {
-        let scene = Scene { words: &self.words, ..judge.scene(world, 0) };
+        let scene = CheckContext { words: &self.words, ..judge.scene(world, 0) };
         let is_named = |name: String| self.words.iter().any(|(_, word)| *word == name);
         let is_lost = |kind| judge.lost_object(kind, world).is_some_and(is_named);
         let mended = |condition: &Condition| {

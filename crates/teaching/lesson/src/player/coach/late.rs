@@ -5,7 +5,7 @@ use super::diagnosis::{Diagnosis, Kind};
 use super::timer::Stage;
 use super::{Coach, reason, symptoms};
 use crate::checks::environment::Environment;
-use crate::coaching::explain::Reason;
+use crate::explanations::explain::Reason;
 use crate::player::judge::{Attempt, Judge};
 use terminal::Workbench;
 

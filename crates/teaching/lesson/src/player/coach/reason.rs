@@ -3,9 +3,9 @@
 use super::{absent, followed};
 use crate::checks::condition::{Condition, Line};
 use crate::checks::environment::Environment;
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::trial::grounds;
-use crate::coaching::explain::{self, Reason};
+use crate::explanations::explain::{self, Reason};
 use crate::player::State;
 use crate::player::judge::Judge;
 use lab::request_trace::{RequestTrace, Seen};
@@ -21,7 +21,7 @@ pub(super) fn line_to_explain<'j>(
 }
 
 /// Whether a slow line is open only because it rests since it was last judged.
-pub(super) fn holds_by_now(line: &Line, scene: &Scene<'_>) -> bool {
+pub(super) fn holds_by_now(line: &Line, scene: &CheckContext<'_>) -> bool {
     let holds = |condition| {
         matches!(condition, &Condition::Try { .. }) && scene.judge(condition) == Some(true)
     };
@@ -56,7 +56,7 @@ fn open<'j>(
     judge: &'j Judge,
     index: usize,
     world: &'j dyn Environment,
-) -> Option<(&'j Line, Scene<'j>)> {
+) -> Option<(&'j Line, CheckContext<'j>)> {
     let line = judge.step()?.check.lines.get(index)?;
     let progress = judge.lines.get(index).filter(|progress| progress.state != State::Met)?;
     let (_, from) = progress.started?;
@@ -81,7 +81,7 @@ pub(super) fn item(judge: &Judge, index: usize, world: &dyn Environment) -> Stri
 }
 
 /// What a line asks for, and what it sees.
-fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
+fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &CheckContext<'_>) -> Reason {
     if is_secret(judge) || line.mode.never || line.drill.is_some() {
         return of_line(judge, index, line, scene);
     }
@@ -100,7 +100,7 @@ fn in_sentences(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> 
 
 /// A line without a useful message of its own, such as a recorded one, points to its item in the
 /// list.
-fn worded_by_label(line: &Line, scene: &Scene<'_>) -> Line {
+fn worded_by_label(line: &Line, scene: &CheckContext<'_>) -> Line {
     let label = line.label.as_ref().filter(|label| !label.is_empty() && !line.judges_answer());
     let message = label.map(|label| say!(scene.language => "coach.unmet.item", label));
     Line { message: message.unwrap_or_default(), ..line.clone() }
@@ -110,7 +110,7 @@ pub(super) fn is_secret(judge: &Judge) -> bool {
     judge.lesson.is_exam() || judge.hides_clues()
 }
 
-fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reason {
+fn of_line(judge: &Judge, index: usize, line: &Line, scene: &CheckContext<'_>) -> Reason {
     let holds = judge.lines.get(index).is_some_and(|p| p.holds_since.is_some());
     if holds && line.mode.stable_ms.is_some() {
         let fact = say!(scene.language => "coach.must-stay");
@@ -132,7 +132,7 @@ fn of_line(judge: &Judge, index: usize, line: &Line, scene: &Scene<'_>) -> Reaso
     }
 }
 
-fn with_absent_machines(mut reason: Reason, line: &Line, scene: &Scene<'_>) -> Reason {
+fn with_absent_machines(mut reason: Reason, line: &Line, scene: &CheckContext<'_>) -> Reason {
     for fact in absent::machines(line, scene) {
         if !reason.fact.is_empty() {
             reason.fact.push_str("; ");

@@ -4,7 +4,7 @@ use super::{Coach, RECENT};
 use crate::checks::capture::Words;
 use crate::checks::condition::{Condition, Rule, Value};
 use crate::checks::environment::Environment;
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
 use crate::player::judge::{Attempt, Judge};
@@ -57,7 +57,7 @@ impl Coach {
             let Some(words) = judge.holds(rule, world, by).filter(is_due) else {
                 continue;
             };
-            let scene = Scene { words: &words, ..judge.scene(world, 0) };
+            let scene = CheckContext { words: &words, ..judge.scene(world, 0) };
             let Some(text) = filled(rule, &scene) else { continue };
             let fit = Fit { number, rule: rule.clone(), words, text };
             if !self.would_repeat(&fit, judge) {
@@ -94,7 +94,7 @@ fn is_about_early_answer(rule: &Rule, judge: &Judge) -> bool {
 }
 
 /// A rule's message; none while one of its placeholders stands for nothing.
-fn filled(rule: &Rule, scene: &Scene<'_>) -> Option<String> {
+fn filled(rule: &Rule, scene: &CheckContext<'_>) -> Option<String> {
     let whole = Cell::new(true);
     let text = fill(&rule.text, &|reference| {
         let value = scene.look_up(reference);

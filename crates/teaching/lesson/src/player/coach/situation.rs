@@ -6,9 +6,9 @@ use super::rules::Fit;
 use super::{Coach, reason};
 use crate::checks::condition::{Condition, Line, Rule, Where};
 use crate::checks::environment::Environment;
-use crate::checks::eval::Scene;
-use crate::coaching::common;
-use crate::coaching::failure::{is_refused, is_unheard};
+use crate::checks::eval::CheckContext;
+use crate::explanations::common;
+use crate::explanations::failure::{is_refused, is_unheard};
 use crate::format::lesson::Step;
 use crate::player::State;
 use crate::player::judge::{Attempt, Before, Judge};
@@ -84,7 +84,7 @@ impl<'a> Situation<'a> {
         })
     }
 
-    pub(super) fn scene(&self) -> Scene<'a> {
+    pub(super) fn scene(&self) -> CheckContext<'a> {
         self.judge.scene(self.world, 0)
     }
 

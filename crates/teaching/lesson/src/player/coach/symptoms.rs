@@ -5,7 +5,7 @@ use super::comparison::{Evidence, Origin};
 use super::diagnosis::Diagnosis;
 use super::reason::{hides_causes, line_to_explain};
 use crate::checks::condition::{Condition, End, Kind, Line, Server, Visit, Where};
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::player::judge::Judge;
 use crate::script::transcript::Action;
 use api::{Note, Task, TaskState, Timestamp, UpdateState, note};
@@ -133,7 +133,7 @@ fn last_probe(task: &Task, workbench: &Workbench) -> Option<(Timestamp, String)>
 }
 
 /// A line asks for a stack's file, and she has changed the stack's service by a command.
-fn beside_file(line: &Line, judge: &Judge, scene: &Scene<'_>) -> Option<Note> {
+fn beside_file(line: &Line, judge: &Judge, scene: &CheckContext<'_>) -> Option<Note> {
     let condition = line.conditions.first()?;
     let is_of_file =
         matches!(condition, Condition::Follows { .. }) || condition.kind() == Some(Kind::File);
@@ -152,9 +152,9 @@ fn beside_file(line: &Line, judge: &Judge, scene: &Scene<'_>) -> Option<Note> {
 }
 
 /// She has sent a request that is the wanted one but for its machine or its page.
-fn other_visit(line: &Line, scene: &Scene<'_>) -> Option<Note> {
+fn other_visit(line: &Line, scene: &CheckContext<'_>) -> Option<Note> {
     let [Condition::Visited(wanted)] = line.conditions.as_slice() else { return None };
-    let scene = Scene { done: std::slice::from_ref(scene.done.last()?), ..*scene };
+    let scene = CheckContext { done: std::slice::from_ref(scene.done.last()?), ..*scene };
     if wanted.end == End::Failing || scene.has_visited(wanted) {
         return None;
     }

@@ -4,7 +4,7 @@
 use super::diagnosis::{Diagnosis, Kind};
 use super::reason::hides_request;
 use super::{Coach, Ground};
-use crate::coaching::waiting::{why_it_hangs, with_way_out};
+use crate::explanations::waiting::{why_it_hangs, with_way_out};
 use crate::player::judge::Judge;
 use api::{Note, Words, note};
 use lab::MachineView;

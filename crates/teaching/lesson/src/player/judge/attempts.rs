@@ -4,7 +4,7 @@ use super::rules::ran;
 use super::{Judge, Progress, State, Whole};
 use crate::checks::condition::{Condition, Rule};
 use crate::checks::environment::Environment;
-use crate::checks::eval::Done;
+use crate::checks::eval::EndedCommand;
 use crate::checks::subject::Subject;
 use api::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
@@ -77,7 +77,7 @@ impl Judge {
     }
 
     /// The command of an attempt, if it was one.
-    pub(crate) fn command_of(&self, by: Attempt<'_>) -> Option<&Done> {
+    pub(crate) fn command_of(&self, by: Attempt<'_>) -> Option<&EndedCommand> {
         self.done.last().filter(|_| by == Attempt::Command).map(|done| &**done)
     }
 

@@ -3,7 +3,7 @@
 use super::Judge;
 use crate::checks::condition::{Condition, Sight};
 use crate::checks::environment::Environment;
-use crate::checks::eval::Done;
+use crate::checks::eval::EndedCommand;
 use api::{NodeRole, Timestamp};
 use support::Rc;
 use terminal::{Finished, FinishedLine};
@@ -32,7 +32,7 @@ impl Judge {
         self.done.push(Rc::new(done));
     }
 
-    fn keep_evidence(&mut self, done: &Done, world: &dyn Environment) {
+    fn keep_evidence(&mut self, done: &EndedCommand, world: &dyn Environment) {
         let (command, mut rows) = (&done.finished, Vec::new());
         let lines = self.step().into_iter().flat_map(|step| &step.check.lines);
         for condition in lines.filter(|line| !line.mode.never).flat_map(|line| &line.conditions) {
@@ -67,11 +67,11 @@ impl Judge {
         turns.nth(LOOP_TURNS).is_some()
     }
 
-    fn record(&mut self, command: &Finished, world: &dyn Environment) -> Done {
+    fn record(&mut self, command: &Finished, world: &dyn Environment) -> EndedCommand {
         let (role, led) = self.role_at(world, &command.machine, command.started);
         let is_fault = !command.failed() && terminal::is_fault(&command.words);
         let counts = command.changes_state || command.changed_files || is_fault;
-        Done {
+        EndedCommand {
             finished: command.clone(),
             role,
             led,

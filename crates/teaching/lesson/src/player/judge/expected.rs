@@ -4,7 +4,7 @@ use super::{Attempt, Judge};
 use crate::checks::capture::opened;
 use crate::checks::condition::{Condition, Rule, Value};
 use crate::checks::environment::Environment;
-use crate::checks::eval::{Done, Scene, glob};
+use crate::checks::eval::{CheckContext, EndedCommand, glob};
 use crate::format::lesson::Step;
 use crate::format::markdown::Block;
 use crate::format::transcript::matches;
@@ -86,13 +86,13 @@ impl Judge {
     }
 }
 
-fn is_typed(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
+fn is_typed(entry: &Entry, command: &Finished, scene: &CheckContext<'_>) -> bool {
     let Action::Command { text, .. } = &entry.action else { return false };
     terminal::command_line::is_same(&scene.fill(text), &command.line)
 }
 
 /// The entry of a step's text that has a command's line and its terminal.
-fn given<'s>(step: &'s Step, command: &Finished, scene: &Scene<'_>) -> Option<&'s Entry> {
+fn given<'s>(step: &'s Step, command: &Finished, scene: &CheckContext<'_>) -> Option<&'s Entry> {
     let mut entries = step.console.entries.iter().chain(&step.hinted);
     entries.find(|entry| is_typed_there(entry, command, scene))
 }
@@ -108,7 +108,7 @@ fn canonical(line: &str) -> Option<String> {
     docker::canonical(&command_line::single(line)?.words).map(|line| line.to_string())
 }
 
-fn names(rule: &Rule, entry: &Entry, scene: &Scene<'_>) -> bool {
+fn names(rule: &Rule, entry: &Entry, scene: &CheckContext<'_>) -> bool {
     let Action::Command { text, .. } = &entry.action else { return false };
     let [Condition::Ran { glob: Value::Text(pattern), .. }, ..] = rule.when.as_slice() else {
         return false;
@@ -117,7 +117,7 @@ fn names(rule: &Rule, entry: &Entry, scene: &Scene<'_>) -> bool {
     glob(&pattern, &line) || canonical(&line).is_some_and(|line| glob(&pattern, &line))
 }
 
-fn is_respelt(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
+fn is_respelt(entry: &Entry, command: &Finished, scene: &CheckContext<'_>) -> bool {
     let Action::Command { machine, text } = &entry.action else { return false };
     scene.fill(machine) == command.machine
         && command.canonical.is_some()
@@ -125,14 +125,14 @@ fn is_respelt(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
         && canonical(&scene.fill(text)) == command.canonical
 }
 
-fn is_typed_there(entry: &Entry, command: &Finished, scene: &Scene<'_>) -> bool {
+fn is_typed_there(entry: &Entry, command: &Finished, scene: &CheckContext<'_>) -> bool {
     let Action::Command { machine, .. } = &entry.action else { return false };
     scene.fill(machine) == command.terminal && is_typed(entry, command, scene)
 }
 
 /// Whether a command failed, and so meets a line of a step.
-fn is_wanted_failure(step: &Step, done: &Rc<Done>, scene: &Scene<'_>) -> bool {
-    let alone = Scene { done: std::slice::from_ref(done), ..*scene };
+fn is_wanted_failure(step: &Step, done: &Rc<EndedCommand>, scene: &CheckContext<'_>) -> bool {
+    let alone = CheckContext { done: std::slice::from_ref(done), ..*scene };
     let lines = step.check.lines.iter().filter(|line| !line.mode.never);
     let mut conditions =
         lines.flat_map(|line| &line.conditions).filter(|condition| condition.stays_met());

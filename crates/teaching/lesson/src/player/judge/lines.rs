@@ -3,7 +3,7 @@
 use super::{Judge, State};
 use crate::checks::condition::{Condition, Line};
 use crate::checks::environment::{Environment, Source};
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::subject::Cost;
 use crate::checks::trial::{grounds, trial};
 use api::Timestamp;
@@ -107,12 +107,12 @@ impl Judge {
         self.note_values(index, line, world);
         let Some(progress) = self.lines.get(index) else { return };
         let Some((since, from)) = progress.started else { return };
-        let scene = Scene { was: &progress.was, ..self.scene(world, from) };
+        let scene = CheckContext { was: &progress.was, ..self.scene(world, from) };
         let words: Vec<_> =
             line.conditions.iter().filter_map(|c| scene.about_commands(c)).collect();
         let (known, looked_at) = &*progress.vain;
         let new = if *known == words { from.max(*looked_at) } else { from };
-        let fresh = Scene { done: self.done.get(new..).unwrap_or(&[]), ..scene };
+        let fresh = CheckContext { done: self.done.get(new..).unwrap_or(&[]), ..scene };
         let mut verdicts = Vec::new();
         for condition in &line.conditions {
             verdicts.push(match condition.stays_met() {

@@ -24,7 +24,7 @@ pub(super) use rules::Whole;
 use super::{Failure, State};
 use crate::checks::condition::{Condition, Line};
 use crate::checks::environment::{Environment, Source};
-use crate::checks::eval::{Binding, Done, Scene};
+use crate::checks::eval::{Binding, CheckContext, EndedCommand};
 use crate::checks::subject::Subject;
 use crate::checks::trial::Tried;
 use crate::checks::visit::Requests;
@@ -90,7 +90,7 @@ pub(super) struct Judge {
     bindings: LiteMap<String, Binding>,
     /// When a variable last passed to an object that was made again.
     found_again: Option<Timestamp>,
-    done: Vec<Rc<Done>>,
+    done: Vec<Rc<EndedCommand>>,
     /// It outlives its step, which the same command may have ended.
     evidence: commands::Evidence,
     /// Absent until the first look at the world.
@@ -284,12 +284,12 @@ impl Judge {
         last.map_or(0, |done| done.changes)
     }
 
-    pub(crate) fn scene<'a>(&'a self, world: &'a dyn Environment, from: usize) -> Scene<'a> {
+    pub(crate) fn scene<'a>(&'a self, world: &'a dyn Environment, from: usize) -> CheckContext<'a> {
         let done = self.done.get(from..).unwrap_or(&[]);
         let commands = self.changes_before(self.done.len()) - self.changes_before(from);
         // what a `then` line counts starts with it
         let before = if from == 0 { self.faults + self.spent } else { 0 };
-        Scene {
+        CheckContext {
             world,
             bindings: &self.bindings,
             done,

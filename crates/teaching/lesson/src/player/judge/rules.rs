@@ -5,7 +5,7 @@ use crate::checks::capture::{Words, fits, opened};
 use crate::checks::condition::{Cmp, Condition, Kind, Line, Loss, Rule, Value, Wanted};
 use crate::checks::environment::Environment;
 use crate::checks::errors::wordings;
-use crate::checks::eval::{Done, Scene, glob};
+use crate::checks::eval::{CheckContext, EndedCommand, glob};
 use crate::checks::facts::facts;
 use crate::checks::subject::Subject;
 use std::borrow::Cow;
@@ -39,7 +39,7 @@ impl Judge {
         let machine = last.map(|done| ("machine".to_owned(), done.finished.machine.clone()));
         let mut words: Words = machine.into_iter().collect();
         for condition in &rule.when {
-            let scene = Scene { words: &words, ..self.scene(world, 0) };
+            let scene = CheckContext { words: &words, ..self.scene(world, 0) };
             let judged = || scene.judge(condition) == Some(true);
             let more = match condition {
                 Condition::Ran { glob: Value::Text(pattern), .. } => {
@@ -62,7 +62,8 @@ impl Judge {
                 | Condition::Ran { .. }
                 | Condition::Visited(_)
                 | Condition::Shown(_) => {
-                    let just = Scene { done: last.map_or(&[], std::slice::from_ref), ..scene };
+                    let just =
+                        CheckContext { done: last.map_or(&[], std::slice::from_ref), ..scene };
                     (just.judge(condition) == Some(true)).then(Words::new)
                 }
                 Condition::Answer { id, .. } => {
@@ -97,7 +98,7 @@ impl Judge {
     }
 
     /// Whether the step still waits for something.
-    fn asks(&self, wanted: &Wanted, scene: &Scene<'_>) -> bool {
+    fn asks(&self, wanted: &Wanted, scene: &CheckContext<'_>) -> bool {
         match wanted {
             Wanted::Kind(wanted) => self.open_line(scene.world).is_some_and(|(_, line)| {
                 line.conditions
@@ -120,7 +121,7 @@ impl Judge {
 
 /// Whether a command is the one that a `ran` of a rule names, with any status. A placeholder fits
 /// what `*` does.
-pub(super) fn ran(condition: &Condition, done: &Done, scene: &Scene<'_>) -> bool {
+pub(super) fn ran(condition: &Condition, done: &EndedCommand, scene: &CheckContext<'_>) -> bool {
     let Condition::Ran { glob: Value::Text(pattern), on, failing } = condition else {
         return false;
     };

@@ -4,7 +4,7 @@ use super::fix::Fix;
 use super::omission::Extent;
 use super::quotation::quotation;
 use super::repair::Pointer;
-use crate::coaching::why::fault_done;
+use crate::explanations::why::fault_done;
 use crate::player::Player;
 use crate::playthrough::trail::{Doing, Move};
 use crate::script::transcript::Action;

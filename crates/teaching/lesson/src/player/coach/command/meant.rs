@@ -1,6 +1,6 @@
 //! The commands of a step's solutions, word by word, and how a typed one differs from them.
 
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::format::lesson::Step;
 use crate::script::transcript::{Action, Verb};
 use terminal::command_line::{self, Call};
@@ -17,7 +17,7 @@ pub(super) struct Meant {
     pub(super) files: Vec<String>,
 }
 
-pub(super) fn commands(step: &Step, scene: &Scene<'_>) -> Vec<Meant> {
+pub(super) fn commands(step: &Step, scene: &CheckContext<'_>) -> Vec<Meant> {
     let entries = step.solutions.iter().flat_map(|way| &way.entries);
     let all = entries.flat_map(|entry| match &entry.action {
         Action::Command { machine, text } => simple(&scene.fill(machine), &scene.fill(text)),

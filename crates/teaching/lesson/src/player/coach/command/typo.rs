@@ -1,8 +1,8 @@
 //! The slips by which a typed command differs from one of the solutions.
 
 use super::meant::{Meant, commands, difference, simple, split};
-use crate::checks::eval::Scene;
-use crate::coaching::typos::{PATHS, path_of};
+use crate::checks::eval::CheckContext;
+use crate::explanations::typos::{PATHS, path_of};
 use crate::format::diagnostic::distance;
 use crate::player::coach::comparison::StepText;
 use crate::player::judge::Judge;
@@ -23,7 +23,7 @@ pub(super) struct Pair<'a> {
 }
 
 impl<'a> Pair<'a> {
-    pub(super) fn new(last: &'a Finished, judge: &Judge, scene: &Scene<'_>) -> Option<Self> {
+    pub(super) fn new(last: &'a Finished, judge: &Judge, scene: &CheckContext<'_>) -> Option<Self> {
         let step = judge.step()?;
         // A drill judges what a command does, and a solution's `sed` stands for an editor.
         let is_free = step.check.lines.iter().any(|line| line.drill.is_some())

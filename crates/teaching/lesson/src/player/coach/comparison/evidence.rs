@@ -5,7 +5,7 @@ use super::mismatch::{Mismatch, What, is_same};
 use crate::checks::columns::FRACTIONS;
 use crate::checks::condition::{Cmp, Condition, Kind, Line, Select, Value, Visit};
 use crate::checks::drill;
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::facts::{Fact, facts};
 use crate::checks::flags;
 use crate::player::judge::Judge;
@@ -23,7 +23,7 @@ pub(in crate::player::coach) enum Evidence {
 const NAMES: [&str; 5] = ["name", "hostname", "path", "repository", "tag"];
 
 /// Parts of the columns that read an option. Any other is read by its name or its flag's path.
-const COLUMNS: [(&str, &[&str]); 11] = [
+const COLUMNS_BY_OPTION: [(&str, &[&str]); 11] = [
     ("replicas", &["replicas", "running"]),
     ("mode", &["mode", "replicas", "running"]),
     ("publish", &["ports"]),
@@ -93,7 +93,7 @@ pub(super) fn of(
     likely.filter(|_| !is_accepted)
 }
 
-fn is_failing(index: usize, line: &Line, judge: &Judge, scene: &Scene<'_>) -> bool {
+fn is_failing(index: usize, line: &Line, judge: &Judge, scene: &CheckContext<'_>) -> bool {
     let progress = &judge.lines[index];
     let holds = |condition: &Condition| {
         condition.object().is_some() && scene.judge(condition) == Some(true)
@@ -116,7 +116,7 @@ struct Weigher<'a> {
     mismatch: &'a Mismatch<'a>,
     /// The present object that the solution would have otherwise.
     fact: Fact<'a>,
-    scene: &'a Scene<'a>,
+    scene: &'a CheckContext<'a>,
 }
 
 impl Weigher<'_> {
@@ -184,7 +184,7 @@ fn reads(column: &str, option: &str) -> bool {
         return true;
     }
     let column = column.to_ascii_lowercase();
-    match COLUMNS.iter().find(|(own, _)| *own == option) {
+    match COLUMNS_BY_OPTION.iter().find(|(own, _)| *own == option) {
         Some(("name" | "machine", columns)) => columns.contains(&column.as_str()),
         Some((_, parts)) => parts.iter().any(|part| column.contains(part)),
         None => column.contains(option),

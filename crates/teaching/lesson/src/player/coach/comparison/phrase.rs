@@ -4,10 +4,10 @@ use super::evidence::Evidence;
 use super::fix;
 use super::mismatch::{Mismatch, What};
 use crate::checks::condition::Kind;
-use crate::checks::eval::{NUMBERS, Scene};
+use crate::checks::eval::{CheckContext, NUMBERS};
 use crate::checks::facts::Fact;
 use crate::checks::flags::{self, Setting};
-use crate::coaching::explain;
+use crate::explanations::explain;
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
 use crate::player::coach::diagnosis::{Diagnosis, Part};
@@ -26,7 +26,7 @@ pub(in crate::player::coach) struct StepText {
 }
 
 impl StepText {
-    pub(in crate::player::coach) fn of(step: &Step, scene: &Scene<'_>) -> Self {
+    pub(in crate::player::coach) fn of(step: &Step, scene: &CheckContext<'_>) -> Self {
         let mut text = scene.fill(&[step.heading.clone(), plain_blocks(&step.body)].join("\n"));
         for line in &step.check.lines {
             text.push('\n');

@@ -5,7 +5,7 @@ use super::{Fixer, Swarms, command, options};
 use crate::checks::comparison::{Pair, Paired};
 use crate::checks::condition::Kind;
 use crate::checks::facts::{Fact, hostname};
-use crate::checks::follows::STACK_LABEL;
+use crate::checks::stack_file::STACK_LABEL;
 use api::{Service, ServiceSpec, TaskState};
 use lab::SwarmView;
 use std::collections::BTreeSet;

@@ -6,7 +6,7 @@ use crate::checks::condition::{
     After, Cmp, Condition, During, End, Kind, Line, Object, Reference, Response, Select, Server,
     Sight, Strike, Value, Visit, Where,
 };
-use crate::checks::eval::Scene;
+use crate::checks::eval::CheckContext;
 use crate::checks::facts::{Fact, task_name};
 use crate::checks::flags::as_typed;
 use crate::checks::reference::fill;
@@ -44,7 +44,7 @@ impl Reason {
 }
 
 /// Why `line` is unmet now.
-pub(crate) fn reason(line: &Line, scene: &Scene<'_>) -> Reason {
+pub(crate) fn reason(line: &Line, scene: &CheckContext<'_>) -> Reason {
     // A reference with a field is the lesson's; `{name}` alone may be the shell's.
     let look =
         |r: &Reference| scene.look_up(r).or_else(|| r.field.as_ref().map(|_| UNKNOWN.into()));
@@ -274,7 +274,7 @@ fn sentence(condition: &Condition, language: Language, look: Look<'_>) -> String
 }
 
 /// The objects that a line wants to be gone.
-fn leftovers(line: &Line, scene: &Scene<'_>) -> Option<String> {
+fn leftovers(line: &Line, scene: &CheckContext<'_>) -> Option<String> {
     let [Condition::Count(object, Cmp::Eq, 0)] = &line.conditions[..] else { return None };
     let found = scene.select(object).filter(|found| (1..=3).contains(&found.len()))?;
     let names = Vec::from_iter(found.iter().map(|fact| fact.name.as_str())).join("`, `");
@@ -282,7 +282,7 @@ fn leftovers(line: &Line, scene: &Scene<'_>) -> Option<String> {
     (is_listed && !line.mode.never).then(|| say!(scene.language => "coach.unmet.left", names))
 }
 
-fn unmet(condition: &Condition, scene: &Scene<'_>) -> String {
+fn unmet(condition: &Condition, scene: &CheckContext<'_>) -> String {
     let language = scene.language;
     match condition {
         Condition::Field { every, object, field, cmp, value: v } => {
@@ -393,7 +393,7 @@ fn nobody(language: Language) -> String {
 
 /// What keeps a service from its replicas: tasks by state and node, with the scheduler's or the
 /// agent's own error.
-fn tasks(fact: &Fact<'_>, scene: &Scene<'_>) -> Option<String> {
+fn tasks(fact: &Fact<'_>, scene: &CheckContext<'_>) -> Option<String> {
     if fact.kind == Kind::Task {
         return fact.field("error").filter(|error| !error.is_empty());
     }

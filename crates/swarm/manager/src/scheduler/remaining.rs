@@ -3,13 +3,13 @@
 /// Positions below a bound, in order, some of them left. Putting one in, taking one out and
 /// finding the k-th cost the logarithm of the bound (a Fenwick tree of counts).
 #[derive(Debug)]
-pub(super) struct Left {
+pub(super) struct Remaining {
     /// `sums[i]`: how many are left among the `i & -i` positions up to `i - 1`.
     sums: Vec<u32>,
     left: u32,
 }
 
-impl Left {
+impl Remaining {
     /// None left of `bound` positions.
     pub(super) fn none(bound: usize) -> Self {
         Self { sums: vec![0; bound + 1], left: 0 }
@@ -75,7 +75,7 @@ mod tests {
         for bound in 0..40 {
             let mut stream = sim::Stream::new(u64::try_from(bound).unwrap_or(0), "left");
             let mut plain: Vec<usize> = (0..bound).collect();
-            let mut left = Left::all(bound);
+            let mut left = Remaining::all(bound);
             while let Some(index) = stream.pick(left.count()) {
                 let at = left.nth(index);
                 assert_eq!(at, Some(plain.remove(index as usize)));

@@ -3,9 +3,9 @@
 
 #[path = "../common/mod.rs"]
 mod common;
-mod hurdles;
+mod difficult_steps;
+mod idle_time;
 mod loops;
-mod tails;
 
 use api::SECOND_US;
 use grading::{Class, Report, Row};

@@ -3,12 +3,12 @@
 use super::*;
 use locale::Language;
 
-/// Each hurdle as its heading, how many stopped and stumbled, and its sentences.
-fn hurdles(report: &Report) -> Vec<String> {
+/// Each difficult step as its heading, how many stopped and stumbled, and its sentences.
+fn difficult_steps(report: &Report) -> Vec<String> {
     let mut told = Vec::new();
-    for hurdle in report.sheets()[0].hurdles() {
-        told.push(format!("{} {} {}", hurdle.heading, hurdle.stopped, hurdle.stumbled));
-        told.extend(hurdle.reasons(Language::Portuguese));
+    for difficult in report.sheets()[0].difficult_steps() {
+        told.push(format!("{} {} {}", difficult.heading, difficult.stopped, difficult.stumbled));
+        told.extend(difficult.reasons(Language::Portuguese));
     }
     told
 }
@@ -90,7 +90,7 @@ fn students_are_counted_and_not_their_commands_or_attempts() {
         "Um 0 3",
         "erro mais comum, de 2 alunos: unknown flag: --bb",
     ];
-    assert_eq!(hurdles(&report(LESSON, &works)), wanted);
+    assert_eq!(difficult_steps(&report(LESSON, &works)), wanted);
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn an_interruption_and_an_error_that_the_lesson_asks_for_are_no_trouble() {
     let in_check =
         LESSON.replace("step um", "step um\noutput \"docker *\" ~ \"*not a swarm manager*\"");
     for (text, is_trouble) in [(LESSON, true), (&*in_solution, false), (&*in_check, false)] {
-        let told = hurdles(&report(text, &[work(text, &inputs, 9)]));
+        let told = difficult_steps(&report(text, &[work(text, &inputs, 9)]));
         assert_eq!(!told.is_empty(), is_trouble, "{told:?}");
     }
 }
@@ -126,5 +126,5 @@ fn an_exam_tells_what_a_skipped_step_lacked_and_who_answered_wrongly() {
         "Dois 0 1",
         "1 aluno errou uma resposta",
     ];
-    assert_eq!(hurdles(&report), wanted);
+    assert_eq!(difficult_steps(&report), wanted);
 }

@@ -1,7 +1,7 @@
 //! Lines that Docker takes, and reads otherwise than they were meant: ports as an image, an option
 //! as the container's command, a value that means nothing.
 
-use crate::coaching::typos::{TABLE, path_of, swapped};
+use crate::explanations::typos::{TABLE, path_of, swapped};
 use api::{Note, note};
 use terminal::Finished;
 
