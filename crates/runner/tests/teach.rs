@@ -404,9 +404,8 @@ fn the_help_shows_the_users_commands_and_the_hidden_ones_work() {
         "play new record import check attempts translate export init site scorm grade rehearse \
          man help"
     );
-    let hidden = "replay transcript cases fuzz fuzz-compose fuzz-dockerfile fuzz-lines \
-                  fuzz-lessons fuzz-reader fuzz-works coverage bench digest";
-    for command in hidden.split(' ') {
+    assert_eq!(enxame(&folder, &["fuzz", "--help"], "").status, 2, "users get no fuzzer");
+    for command in ["replay", "transcript", "cases", "coverage", "bench"] {
         let ran = enxame(&folder, &[command, "--help"], "");
         assert!(ran.status == 0 && ran.out.contains(&format!("enxame {command}")), "{command}");
     }
