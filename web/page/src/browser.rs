@@ -93,7 +93,8 @@ pub(crate) fn Browser(props: &Props) -> Html {
                         autocorrect="off" data-offer={offer} /></label>
                 <span class="tn small" role="status" data-page-status="">
                     { if page.loading { "…".to_owned() } else { status } }</span>
-                <button type="submit" class="btn s">{ text!(language => "page.browser.go") }</button>
+                <button type="submit" class="btn s">
+                    { text!(language => "page.browser.go") }</button>
             </form>
             { inside }
             if page.stays_with_task {
@@ -159,7 +160,8 @@ fn Document(props: &DocumentProps) -> Html {
     };
     html! {
         <>
-            <div class="served" ref={host} data-title={text!(language => "page.browser.page")}></div>
+            <div class="served" ref={host}
+                data-title={text!(language => "page.browser.page")}></div>
             { for notes.iter().map(|note| html! {
                 <p class="noted" data-note="">{ with_code(&note.worded(&language.wording())) }</p>
             }) }

@@ -2,7 +2,6 @@
 
 use crate::lab_commands;
 use crate::workbench::Workbench;
-use host;
 use lab::Machine;
 
 /// The programs that run the rest of their line, each with its options that take a value.

@@ -1,4 +1,4 @@
-//! The rig's subcommands, as one group that the program `enxame` mounts.
+//! The harness's subcommands, as one group that the program `enxame` mounts.
 
 use crate::{bench, cases, replay, transcript};
 use anyhow::Result;

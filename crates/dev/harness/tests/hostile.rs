@@ -14,7 +14,8 @@ fn put(workbench: &mut Workbench, text: &str) {
 
 #[test]
 fn strings_are_typed_as_names_labels_and_lines() {
-    let strings = include_str!("../../fuzz/src/lessons/strings.jsonl");
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../fuzz/src/lessons/strings.jsonl");
+    let strings = fs::read_to_string(file).unwrap();
     let config = lab::LabConfig::with_names(1, ["node1"]);
     let mut workbench = Workbench::new(lab::LabConfig { release: api::Release::NEWEST, ..config });
     put(&mut workbench, "docker swarm init --advertise-addr 192.168.0.13\n");

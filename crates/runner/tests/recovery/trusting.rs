@@ -100,7 +100,8 @@ impl Reader {
         let player = self.student.player();
         entries.retain(|entry| {
             matches!(&entry.action, Action::Answer { id, .. }
-                if !player.answers().contains_key(id) || player.is_wrong(id, self.student.workbench()))
+                if !player.answers().contains_key(id)
+                    || player.is_wrong(id, self.student.workbench()))
         });
         entries.extend(self.work[command].iter().cloned());
         self.work[command].retain(is_answer);

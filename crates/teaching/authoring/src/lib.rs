@@ -10,7 +10,7 @@
 //! | [`recorder`] | what a teacher did in a lab | sentences to tick, and then a lesson |
 //! | `draft` | an id, or a lesson's text | a lesson to change: [`skeleton`], [`Recipe`] |
 //! | `import` | a page of a course | a lesson, and what could not become one: [`Importer`] |
-//! | `page_commands` | a command of a course's page | the same for this lab's names: [`Translator`] |
+//! | `page_commands` | a course page's command | the same for this lab's names: [`Translator`] |
 //! | `printout` | a lesson | a printable form: [`markdown`], [`html`]; or as [`pages`] |
 //! | [`identity`] | two texts | whether they are versions of one lesson |
 //! | [`name_collision`] | a lesson that is named like one of ours | whether it is another lesson |

@@ -5,8 +5,8 @@ use lesson::Mode;
 use lesson::checks::condition::Kind;
 use lesson::format::attached;
 use lesson::format::hidden::Hidden;
-use lesson::format::lesson::Summary;
 use lesson::format::saved::as_meant;
+use lesson::format::summary::Summary;
 use lesson::format::token::spans;
 use lesson_text::lines::{At, is_outcome, lines, runs, split_message, strip_comment};
 

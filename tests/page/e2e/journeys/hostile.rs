@@ -59,8 +59,8 @@ fn a_work_of_any_size_leaves_the_page_usable() -> Result<()> {
 }
 
 fn strings_are_typed(journey: &Journey) -> Result<()> {
-    let rig = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../crates/dev/harness");
-    let strings = fs::read_to_string(rig.join("src/fuzz/lessons/strings.jsonl"))?;
+    let fuzz = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../crates/dev/fuzz");
+    let strings = fs::read_to_string(fuzz.join("src/lessons/strings.jsonl"))?;
     // As names, as labels and as output. A string is parsed in the page: lone surrogates are none
     // in Rust.
     let typing = "const field = document.querySelector('[data-terminal-input]'); \
@@ -76,7 +76,7 @@ fn strings_are_typed(journey: &Journey) -> Result<()> {
             put(whole); put('\\u0003'); \
             const key = { key: 'c', ctrlKey: true, bubbles: true, cancelable: true }; \
             field.dispatchEvent(new KeyboardEvent('keydown', key)); }";
-    // Every fourth one: natively all of them are typed (`crates/dev/harness/tests/hostile.rs`).
+    // Every fourth one: natively all of them are typed (`crates/dev/fuzz/tests/hostile.rs`).
     let lines: Vec<&str> = strings.lines().step_by(4).collect();
     ensure!(lines.len() >= 200, "only {} strings", lines.len());
     for some in lines.chunks(50) {

@@ -33,7 +33,8 @@ impl App {
             Screen::Lab => self.panes(seconds),
             Screen::Home => html! {
                 <Home {language} file={self.file()} title={self.title()} dispatch={&to.page}
-                    solved_incidents={learning.on_call.solved()} progress={learning.progress.clone()}
+                    solved_incidents={learning.on_call.solved()}
+                        progress={learning.progress.clone()}
                     kept={self.state.home.clone()} student={shared.student.clone()}
                     lab={Destination::Lab(self.effects.slot())}
                     is_used={self.effects.has_work()} is_unfolded={learning.is_course_unfolded} />

@@ -64,7 +64,8 @@ fn left_out(props: &Props, hand_in: &HandIn, work: &Summary) -> Html {
     };
     let include = WorkCommand::Include(work.clone().into(), hand_in.student.clone());
     html! {
-        <li><span>{ format!("{} ({})", described(language, work), reason.of(language)) }</span>{ " " }
+        <li><span>{ format!("{} ({})", described(language, work), reason.of(language)) }</span>
+            { " " }
             if work.can_be_handed_in() {
                 <button type="button" class="btn s p" data-reply="include"
                     onclick={send(&props.dispatch, Action::custody(include))}>

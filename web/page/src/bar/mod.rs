@@ -68,7 +68,8 @@ pub(crate) fn TopBar(props: &Props) -> Html {
                 <span class="wide" aria-hidden="true">{ "Enxame" }</span></div>
             <span class="sep wide" aria-hidden="true"></span>
             <nav aria-label={text!(language => "page.lessons")}>
-                <a class="btn" href={Destination::Screen(Screen::Home).address()} data-lesson-menu=""
+                <a class="btn" href={Destination::Screen(Screen::Home).address()}
+                    data-lesson-menu=""
                     aria-current={(props.screen == Screen::Home).then_some("page")}>
                     { icon("book", 16) }<span>{ text!(language => "page.course") }
                         <span class="wide">{ course_of }</span></span></a>

@@ -67,7 +67,8 @@ pub(super) fn menu(props: &Props) -> Html {
 fn languages(props: &Props) -> Html {
     let button = |language: &Language| {
         html! {
-            <button type="button" aria-pressed={yes(props.language == *language)} lang={language.tag()}
+            <button type="button" aria-pressed={yes(props.language == *language)}
+                lang={language.tag()}
                 onclick={send(&props.dispatch, Action::Page(Intent::Language(*language)))}>
                 { language.name() }</button>
         }

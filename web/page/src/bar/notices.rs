@@ -183,7 +183,8 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
             questions::whose(props, arrival, [signer, present], *may_be_another)
         }
         Notice::Handover(handover) => html! {
-            <HandoverQuestion {language} handover={(**handover).clone()} dispatch={&props.dispatch} />
+            <HandoverQuestion {language} handover={(**handover).clone()}
+                dispatch={&props.dispatch} />
         },
         Notice::ConfirmLeaving { file, left_out } => {
             questions::leaving(props, file.as_deref(), *left_out)
@@ -228,7 +229,8 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
             { coloured(class, sign, 16) }
             <div class="grow say-what">{ inside }</div>
             if !matches!(notice, Notice::NeverEnded { .. }) {
-                <button type="button" class="btn q s i" aria-label={text!(language => "page.dismiss")}
+                <button type="button" class="btn q s i"
+                    aria-label={text!(language => "page.dismiss")}
                     title={text!(language => "page.dismiss")}
                     onclick={send(&props.dispatch, Action::Dismiss(k))}>
                     { icon("x", 12) }</button>
@@ -351,7 +353,9 @@ fn link(props: &Props, address: &str) -> Html {
         button(props, text!(language => "page.share-file"), Action::Page(Intent::Share(Form::File)))
     };
     if address.starts_with("file:") {
-        return html! { <><span>{ text!(language => "page.link-from-disk") }</span>{ as_file() }</> };
+        return html! {
+            <><span>{ text!(language => "page.link-from-disk") }</span>{ as_file() }</>
+        };
     }
     if address.len() > LONG {
         return html! { <><span>{ text!(language => "page.link-too-long") }</span>{ as_file() }</> };

@@ -19,7 +19,8 @@ pub(super) fn line(
     html! {
         <p class={["student ", width].concat()}>
             <b class="cut-text"
-                title={say!(language => "page.student.present", name = name_of(student))}>{ name }</b>
+                title={say!(language => "page.student.present", name = name_of(student))}>
+                    { name }</b>
             <button type="button" class="btn s" data-not-me={width}
                 onclick={send(dispatch, Action::custody(WorkCommand::Change(None)))}>
                 { text!(language => "page.student.not-me") }</button>

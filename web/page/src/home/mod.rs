@@ -101,11 +101,13 @@ pub(crate) fn Home(props: &Props) -> Html {
             </div>
             <div class="line over">
                 { standing(props) }
-                <label class="field"><span class="vh">{ text!(language => "page.home.search") }</span>
+                <label class="field"><span class="vh">
+                    { text!(language => "page.home.search") }</span>
                     <input type="search" data-search="" oninput={search}
                         placeholder={text!(language => "page.home.search")} /></label>
             </div>
-            <p role="status">{ listed.is_none().then(|| text!(language => "page.home.nothing")) }</p>
+            <p role="status">{ listed.is_none().then(|| text!(language => "page.home.nothing")) }
+                </p>
             { listed }
             { works::former_labs(props) }
             { foot(props) }
@@ -185,7 +187,8 @@ fn foot(props: &Props) -> Html {
                 { chooser("btn", text!(language => "page.open-file"), false,
                     DropTarget::Any(String::new()), &props.dispatch) }
                 { to_certificate(language, "btn") }
-                <a class="btn" data-teachers="" href={Destination::Screen(Screen::Teachers).address()}>
+                <a class="btn" data-teachers=""
+                    href={Destination::Screen(Screen::Teachers).address()}>
                     { text!(language => "page.teachers") }</a>
                 if props.is_used {
                     <button type="button" class="btn q" data-restart=""

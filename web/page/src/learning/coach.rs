@@ -43,7 +43,8 @@ pub(crate) fn Coach(props: &Props) -> Html {
     });
     html! {
         // It may scroll, which a keyboard can do only with the focus.
-        <section class="coach" tabindex="0" aria-label={text!(language => "page.check")} ref={coach}>
+        <section class="coach" tabindex="0" aria-label={text!(language => "page.check")}
+            ref={coach}>
             if let Some((step, lesson)) = open.zip(props.lesson.as_ref()) {
                 { instruction(props, lesson, step) }
                 <Checks key={lesson.page} {language} lesson={lesson.clone()}

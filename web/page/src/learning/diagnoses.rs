@@ -43,7 +43,8 @@ fn card(context: &Context, diagnosis: &Diagnosis, is_open: bool) -> Html {
                 { prose::command(context, machine, line) }
             }
             if let Some(lesson) = lesson {
-                <p class="small"><a href={Destination::lesson(lesson.file).address()} target="_blank">
+                <p class="small"><a href={Destination::lesson(lesson.file).address()}
+                    target="_blank">
                     { say!(language => "page.diagnosis.lesson", title = lesson.title()) }</a></p>
             }
         </details>

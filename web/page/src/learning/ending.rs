@@ -131,7 +131,8 @@ fn progress(props: &Props, own: &'static Listed, next: Next) -> Option<Html> {
             <p>{ say!(language => "page.home.done", done, count) }</p>
             { meter(done, count) }
             if is_end && !outcome.is_empty() {
-                <p><b>{ text!(language => "page.end.now") }</b>{ " " }{ prose::sentence(outcome) }</p>
+                <p><b>{ text!(language => "page.end.now") }
+                    </b>{ " " }{ prose::sentence(outcome) }</p>
             }
             { again.map(|lesson| repetition(props, lesson)) }
         </div>

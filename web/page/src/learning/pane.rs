@@ -264,7 +264,8 @@ fn help(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                 <p class="acts c-2 small">
                     { lesson.student.as_ref().map(|name| say!(language => "page.exam.of", name)) }
                     { " " }
-                    { lesson.deadline.as_ref().map(|time| say!(language => "page.exam.until", time)) }
+                    { lesson.deadline.as_ref().map(|time|
+                        say!(language => "page.exam.until", time)) }
                 </p>
             }
         </>

@@ -19,7 +19,8 @@ struct Props {
 /// The managers' part in raft, in the place of the map.
 pub(crate) fn raft_pane(props: &pane::Props) -> Html {
     html! {
-        <Raft language={props.language} view={props.view.clone()} dispatch={props.dispatch.clone()} />
+        <Raft language={props.language} view={props.view.clone()}
+            dispatch={props.dispatch.clone()} />
     }
 }
 
@@ -125,7 +126,8 @@ fn manager(props: &Props, k: usize, machine: &MachineView) -> Html {
                 <dt>{ text!(language => "page.term") }</dt><dd class="mono">{ raft.term }</dd>
                 <dt>{ text!(language => "page.vote") }</dt><dd class="mono">{ vote }</dd>
                 <dt>{ text!(language => "page.index") }</dt>
-                <dd>{ say!(language => "page.committed", done = raft.commit, all = raft.last_index) }
+                <dd>{ say!(language => "page.committed", done = raft.commit,
+                    all = raft.last_index) }
                 </dd>
             </dl>
             if live {

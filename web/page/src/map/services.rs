@@ -119,7 +119,9 @@ fn chip(props: &Props, service: &ServiceRow, words: &str) -> Html {
 }
 
 fn warning(language: Language) -> Html {
-    html! { <>{ icon("warn", 13) }<span class="vh">{ text!(language => "page.troubled") }</span></> }
+    html! {
+        <>{ icon("warn", 13) }<span class="vh">{ text!(language => "page.troubled") }</span></>
+    }
 }
 
 /// How many chips of these lengths have room, with the count of the others behind them.

@@ -55,8 +55,10 @@ fn Table(props: &Props) -> Html {
                     text!(language => "page.state"), text!(language => "page.ports")],
                 picture.cards.iter().map(|c| machine(props, c)).collect()) }
             if !volumes.is_empty() {
-                { table("Volumes", &[text!(language => "page.machine"), text!(language => "page.name"),
-                    text!(language => "page.volume.contents"), text!(language => "page.volume.users")],
+                { table("Volumes", &[text!(language => "page.machine"),
+                    text!(language => "page.name"),
+                    text!(language => "page.volume.contents"),
+                        text!(language => "page.volume.users")],
                     volumes) }
             }
             if !containers.is_empty() {

@@ -62,7 +62,8 @@ fn files(language: Language, state: &State, dispatch: &Callback<Action>) -> Html
     html! {
         <>
             if state.form.files().count() > 1 {
-                <div class="acts" role="group" aria-label={text!(language => "page.rehearsal.file")}>
+                <div class="acts" role="group"
+                    aria-label={text!(language => "page.rehearsal.file")}>
                     { for state.form.files().map(tab) }</div>
             }
             <div class="stack-file">
@@ -135,7 +136,8 @@ fn answers(language: Language, state: &State, act: &Callback<Action>) -> Html {
     };
     html! {
         <>
-            <label class="field stack-name"><span>{ text!(language => "page.rehearsal.name") }</span>
+            <label class="field stack-name"><span>
+                { text!(language => "page.rehearsal.name") }</span>
                 <input autocomplete="off" autocapitalize="off" autocorrect="off"
                     placeholder={needs.name.clone()} value={form.name.clone()}
                     oninput={act.reform(move |it: InputEvent| Action::Name(field(&it).value()))} />

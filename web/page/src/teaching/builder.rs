@@ -76,7 +76,8 @@ pub(crate) fn builder(
                     syntax={Syntax::Markdown} {marks}
                     ontyped={dispatch.reform(|text| Action::Build(Build::Typed(text)))}
                     onsave={dispatch.reform(move |()| saved.clone())}>
-                    { chooser("btn p", text!(language => "page.build.add"), false, DropTarget::Course,
+                    { chooser("btn p", text!(language => "page.build.add"), false,
+                        DropTarget::Course,
                         &dispatch.reform(Action::Page)) }
                     { button("save", text!(language => "page.build.save"), save, false) }
                 </TextEditor>

@@ -149,10 +149,12 @@ fn found(language: Language, draft: &Draft, dispatch: &Callback<Action>) -> Html
     html! {
         <div id="found" class="found" data-errors={errors.to_string()}
             data-proof={match draft.validation {
-                ValidationState::None => "none", ValidationState::Running(..) => "running", ValidationState::Done => "done",
+                ValidationState::None => "none", ValidationState::Running(..) => "running",
+                    ValidationState::Done => "done",
             }}>
             <p role="status">
-                if draft.validation == ValidationState::Done && errors == 0 && !draft.findings.is_empty() {
+                if draft.validation == ValidationState::Done && errors == 0
+                    && !draft.findings.is_empty() {
                     { coloured("c-warn", "warn", 14) }
                     { say!(language => "page.warnings", count = draft.findings.len()) }
                 } else {

@@ -134,7 +134,8 @@ fn panel(props: &Props, machine: &str) -> Html {
         props.way.as_ref().filter(|(line, _)| Some(*line) == last_line && view.columns < NARROW);
     html! {
         <div key={name.clone()} role="tabpanel" class="panel" aria-label={name.clone()}>
-            <Terminal language={props.language} machine={name.clone()} hue={hue(k)} view={view.clone()}
+            <Terminal language={props.language} machine={name.clone()} hue={hue(k)}
+                view={view.clone()}
                 meanings={props.meanings.clone()} signs={props.signs.clone()} {active}
                 sought={props.sought.clone()} way={way.map(|(_, way)| way.clone())}
                 error={props.error.clone().filter(|it| it.machine == *name)}

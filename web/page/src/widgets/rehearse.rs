@@ -28,7 +28,8 @@ pub(crate) fn offers(context: &Context, stacks: &[DeployedStack]) -> Html {
     };
     html! {
         if !stacks.is_empty() {
-            <div class="prose"><p>{ text!(context.language => "page.rehearsal.this.about") }</p></div>
+            <div class="prose"><p>
+                { text!(context.language => "page.rehearsal.this.about") }</p></div>
             <div class="acts to-rehearsal">{ for stacks.iter().map(offer) }</div>
         }
     }

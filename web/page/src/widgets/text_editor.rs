@@ -159,7 +159,8 @@ pub(crate) fn TextEditor(props: &Props) -> Html {
             <div class="acts completions" aria-live="polite"></div>
             <div class="vh" aria-live="polite">
                 if let Some(blanks) = *indentation {
-                    <p key={blanks}>{ say!(language => "page.heard.indented", blanks, line = "") }</p>
+                    <p key={blanks}>{ say!(language => "page.heard.indented", blanks, line = "") }
+                        </p>
                 }
             </div>
         </div>

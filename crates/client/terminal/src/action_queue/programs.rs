@@ -10,7 +10,6 @@ use super::{Action, Fault, In, Key, Machine, Timer, Workbench};
 use crate::display::Display;
 use crate::launch::Start;
 use crate::session::{At, Child, Inside, Program, Session};
-use host;
 use host::Launch;
 use host::cron::crontab::install_crontab;
 use host::machine;

@@ -59,8 +59,9 @@ impl Ledger {
     }
 }
 
-/// A test program is called `harness/kept` after its package's folder and its file, and `harness` if both
-/// are the same. Cargo keeps test programs in a folder `out`, with a hash behind their names.
+/// A test program is called `harness/kept` after its package's folder and its file, and `harness`
+/// if both are the same. Cargo keeps test programs in a folder `out`, with a hash behind their
+/// names.
 fn name_of(program: &Path) -> Option<String> {
     program.parent().filter(|folder| folder.ends_with("out"))?;
     let (file, _hash) = program.file_stem()?.to_str()?.rsplit_once('-')?;

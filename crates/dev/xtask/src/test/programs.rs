@@ -22,8 +22,8 @@ pub(super) const WASM_RUNNER: &str = "enxame-wasm-runner";
 
 /// A program that was built.
 pub(super) struct Program {
-    /// A test is called `harness/transcripts` after its folder and its file, or `harness` if it is the
-    /// package's library. Another program has its own name.
+    /// A test is called `harness/transcripts` after its folder and its file, or `harness` if it is
+    /// the package's library. Another program has its own name.
     pub(super) name: String,
     pub(super) is_test: bool,
     /// The package's folder.

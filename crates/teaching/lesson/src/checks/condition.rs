@@ -63,7 +63,7 @@ impl Line {
         self.during.is_some()
             || self.after.is_some()
             || self.drill.is_some()
-            || matches!(self.conditions.as_slice(), [condition] if condition.properties().is_own_trial)
+            || matches!(self.conditions.as_slice(), [only] if only.properties().is_own_trial)
     }
 
     /// Whether the line is about the answer to a question.

@@ -56,7 +56,7 @@ pub(crate) fn reason(line: &Line, scene: &CheckContext<'_>) -> Reason {
     // A count, or an object that is missing, only repeats the check's selector in other words.
     let adds = |condition: &&Condition| {
         let missing = |object| scene.select(object).is_some_and(|list| list.is_empty());
-        let repeats = matches!(condition, Condition::Count(object, ..) if scene.select(object).is_some())
+        let repeats = matches!(condition, Condition::Count(of, ..) if scene.select(of).is_some())
             || matches!(condition, Condition::Field { object, .. } if missing(object));
         // The values of a machine or of the swarm stand in none of Docker's tables.
         let own = matches!(condition.kind(), Some(Kind::Machine | Kind::Swarm))

@@ -12,6 +12,7 @@ use crate::format::open::Opened;
 use crate::format::saved::as_meant;
 use crate::format::scope::{self, Scope, Scoped};
 use crate::format::show::Show;
+use crate::format::summary::Summary;
 use crate::format::traffic::Switch;
 use crate::format::transcript::transcript;
 use crate::format::{exam, names, outline};
@@ -373,28 +374,6 @@ pub(crate) fn feedback_of(text: &str, found: &mut Findings) -> Vec<Rule> {
         }
     }
     rules
-}
-
-/// What the summary of a `<details>` calls its content.
-pub struct Summary {
-    /// In any of the three languages.
-    pub names_solution: bool,
-    /// A summary can name both.
-    pub names_hint: bool,
-}
-
-impl Summary {
-    /// Reads the words of a summary.
-    #[must_use]
-    pub fn of(summary: &str) -> Self {
-        let summary = summary.to_lowercase();
-        let has =
-            |names: &[&str]| summary.split([' ', ':', '<', '>']).any(|it| names.contains(&it));
-        Self {
-            names_solution: has(&["solução", "solucao", "solution", "solución"]),
-            names_hint: has(&["dica", "hint", "pista"]),
-        }
-    }
 }
 
 /// Sorts one block of a section into its step.

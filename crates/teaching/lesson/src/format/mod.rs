@@ -25,6 +25,7 @@ pub mod saved;
 mod scope;
 pub(crate) mod show;
 pub mod skim;
+pub mod summary;
 pub mod token;
 pub mod traffic;
 pub mod transcript;

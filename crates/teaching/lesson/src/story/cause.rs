@@ -93,7 +93,8 @@ impl Narrator<'_> {
             }
             Cause::LeavesTheLab => say!(language => "story.cause.leaves", host),
             Cause::NoCommonNetwork(other) => {
-                say!(language => "story.cause.no-network", caller = server, other = self.party(other))
+                let other = self.party(other);
+                say!(language => "story.cause.no-network", caller = server, other)
             }
             Cause::DefaultBridge(_) => say!(language => "story.cause.default-bridge", host),
             Cause::NotAnnounced(name) => {

@@ -32,7 +32,8 @@ pub(super) fn shows(props: &Props, machine: &str, line: String) -> Html {
     html! {
         <div class="cmd" title={text!(props.language => "page.docker-command")}><code>
             { prose::words(&line) }</code>
-            <button type="button" aria-label={say!(props.language => "page.to-prompt", machine, line)}
+            <button type="button"
+                aria-label={say!(props.language => "page.to-prompt", machine, line)}
                 onclick={send(&props.dispatch, text)}>{ icon("enter", 14) }</button>
         </div>
     }

@@ -74,7 +74,8 @@ pub(super) fn log(props: &Props, service: &str) -> Html {
             if let Some(log) = &props.log {
                 <h3>{ say!(language => "page.log-on", machine = log.machine) }</h3>
                 <pre data-log="">
-                    { api::with_notes(&log.lines.join("\n"), &log.notes, &language.wording()) }</pre>
+                    { api::with_notes(&log.lines.join("\n"), &log.notes, &language.wording()) }
+                        </pre>
             } else {
                 <h3>{ "Log" }</h3><p>{ text!(language => "page.log-empty") }</p>
             }

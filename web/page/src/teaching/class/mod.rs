@@ -123,7 +123,8 @@ fn exports(language: Language, report: &Report, dispatch: &Callback<Action>) -> 
             <form {onsubmit}>
                 <label class="field"><span>{ text!(language => "files.moodle.maximum") }</span>
                     <input name="maximum" inputmode="decimal" size="5" required=true /></label>
-                <button class="btn" data-class="moodle">{ text!(language => "files.moodle") }</button>
+                <button class="btn" data-class="moodle">
+                    { text!(language => "files.moodle") }</button>
             </form>
         });
     }

@@ -168,7 +168,9 @@ impl Pane<'_> {
     }
 
     fn fold(&self, summary: Text, open: bool, inner: Html) -> Html {
-        html! { <details {open}><summary>{ summary.of(self.language) }</summary>{ inner }</details> }
+        html! {
+            <details {open}><summary>{ summary.of(self.language) }</summary>{ inner }</details>
+        }
     }
 
     fn note(&self, is_due: bool, class: &'static str, text: Text) -> Html {

@@ -9,9 +9,10 @@ mod commands;
 use crate::format::attached;
 use crate::format::draw;
 use crate::format::header::KEYS;
-use crate::format::lesson::{Lesson, Summary, fence_word, is_fence};
+use crate::format::lesson::{Lesson, fence_word, is_fence};
 use crate::format::markdown::{Block, plain, source_blocks, write};
 use crate::format::saved::as_meant;
+use crate::format::summary::Summary;
 use lesson_text::header::{Header, Mode};
 
 /// The text that a student plays and hands in.

@@ -140,7 +140,8 @@ impl Row<'_> {
                     { for self.images.iter().filter_map(|image| self.answers(image)) }
                     { self.losses() }
                     if traffic.is_cut && !is_former {
-                        <span class="c-2">{ text!(self.props.language => "page.traffic.cut") }</span>
+                        <span class="c-2">{ text!(self.props.language => "page.traffic.cut") }
+                            </span>
                     }
                 </p>
                 if traffic.is_on { { self.drawing() } }
@@ -211,7 +212,8 @@ impl Row<'_> {
                 title={text!(language => "page.traffic.see-loss")}
                 onclick={send(&self.props.dispatch, Action::Customer(self.of, last.at))}>
                 { say!(language => "page.traffic.lost", count) }{ ", " }
-                { say!(language => "page.traffic.gap", seconds = tenths / 10, tenths = tenths % 10) }
+                { say!(language => "page.traffic.gap", seconds = tenths / 10,
+                    tenths = tenths % 10) }
             </button>
         }
     }
