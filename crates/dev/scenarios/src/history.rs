@@ -111,6 +111,20 @@ fn play(workbench: &mut Workbench, act: &Act) -> Checkpoint {
     }
 }
 
+/// A swarm, a service, a dead leader, a new one: the digest of it all.
+fn failover_digest(seed: u64) -> u64 {
+    let mut lab = selftest::swarm(seed, 3);
+    selftest::create(&mut lab, Machine(0), "web", 6);
+    let pass = |lab: &mut Lab, s: u64| lab.run_until(Timestamp(lab.now().0 + s * SECOND_US));
+    pass(&mut lab, 20);
+    // a machine that is on can be switched off and on again
+    let _ = lab.fault(&Fault::PowerOff("node1".into()));
+    pass(&mut lab, 60);
+    let _ = lab.fault(&Fault::PowerOn("node1".into()));
+    pass(&mut lab, 30);
+    lab.digest()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -134,18 +148,4 @@ mod tests {
     fn a_second_run_is_the_same() {
         assert_eq!(digests_with(10), digests_with(10));
     }
-}
-
-/// A swarm, a service, a dead leader, a new one: the digest of it all.
-fn failover_digest(seed: u64) -> u64 {
-    let mut lab = selftest::swarm(seed, 3);
-    selftest::create(&mut lab, Machine(0), "web", 6);
-    let pass = |lab: &mut Lab, s: u64| lab.run_until(Timestamp(lab.now().0 + s * SECOND_US));
-    pass(&mut lab, 20);
-    // a machine that is on can be switched off and on again
-    let _ = lab.fault(&Fault::PowerOff("node1".into()));
-    pass(&mut lab, 60);
-    let _ = lab.fault(&Fault::PowerOn("node1".into()));
-    pass(&mut lab, 30);
-    lab.digest()
 }

@@ -51,4 +51,3 @@ pub(crate) mod revision {
         Ok(View { revision, ..View::default() })
     }
 }
-

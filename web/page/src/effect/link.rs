@@ -263,7 +263,7 @@ impl Link {
         let done = if done { self.sent.pop_front() } else { None };
         let acted = news.iter().any(|news| matches!(news, FromWorker::Keep(Keep::Act(_))));
         self.acted = done.is_none() && (self.acted || acted);
-        let runs = |news: &FromWorker| matches!(news, FromWorker::Keep(Keep::Act(act)) if act.input.runs());
+        let runs = |it: &_| matches!(it, FromWorker::Keep(Keep::Act(act)) if act.input.runs());
         self.has_run = done.is_none() && (self.has_run || news.iter().any(runs));
         self.silent_since = None;
         self.changed |= done.as_ref().is_some_and(|order| !order.is_routine());
