@@ -163,14 +163,14 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     let barriers = journey.barriers()?;
     ensure!(barriers.is_empty(), "{barriers:?}");
 
-    // A teacher who counts the validation comes to the same code.
+    // A teacher who grades the work file gets the same code.
     let code = journey.text(".certificate h3")?;
     journey.keep_downloads()?;
     journey.click("[data-proof]")?;
-    let validation = offered(&journey)?;
+    let work_file = offered(&journey)?;
     open(&journey, "?cluster=1 machine")?;
     journey.teachers_tool("class")?;
-    journey.drop_file("ana.json", validation.as_bytes())?;
+    journey.drop_file("ana.json", work_file.as_bytes())?;
     journey.see("[data-class=certificates]")?;
     journey.keep_downloads()?;
     journey.click("[data-class=certificates]")?;

@@ -16,7 +16,7 @@ use yew::AttrValue;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
     /// The file of works that proves it.
-    pub(crate) validation: AttrValue,
+    pub(crate) work_file: AttrValue,
     pub(crate) counted: Counted,
 }
 
@@ -52,7 +52,7 @@ impl State {
                 vec![Effect::Ask(Intent::Certificate.signed_by(student))]
             }
             Action::Gathered(file) => {
-                self.validation = file.clone().into();
+                self.work_file = file.clone().into();
                 let own = own_course::get().into_iter().flat_map(|own| &own.lessons);
                 vec![Effect::Workbench(ToWorker::Certify(ClassInput {
                     own: own.map(|(listed, text)| Read::of_text(listed.file, text)).collect(),

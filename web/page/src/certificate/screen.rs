@@ -23,7 +23,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn CertificateScreen(props: &Props) -> Html {
     let (language, dispatch) = (props.context.language, &props.context.dispatch);
-    let (State { validation, counted }, name) = (&props.certificate, &props.name);
+    let (State { work_file, counted }, name) = (&props.certificate, &props.name);
     let (sheet, status) = match counted {
         Counted::Done(report) => match report.sheets_to_print(&dom::today(language)).pop() {
             Some(sheet) if name.is_empty() => (sheet, say!(language => "page.certificate.name")),
@@ -38,7 +38,7 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
     let is_ready = !sheet.is_empty() && !name.is_empty();
     let download = Intent::Download {
         name: text!("page.file.certificate").read().into(),
-        text: validation.to_string(),
+        text: work_file.to_string(),
     };
     let block = |block: &Block| {
         if let Block::Heading(level @ 1..=2, text) = block {

@@ -160,7 +160,7 @@ impl Journal {
         self.is_kept() && self.may_have(UserInput::is_work)
     }
 
-    /// Whether such an input is among the inputs. Only a short work can tell that it has none.
+    /// Whether the work has such an input. Only a short work can tell that it has none.
     pub(super) fn may_have(&self, is_sought: fn(&UserInput) -> bool) -> bool {
         let first = self.get(Part::Piece(0));
         if first.is_none() || self.last().is_some_and(|last| last > 0) {
@@ -225,7 +225,7 @@ impl Journal {
         }
     }
 
-    /// Acts of the newest format may only follow a head of that format.
+    /// Inputs of the newest format may only follow a head of that format.
     fn upgrade_head(&mut self, head: &Head) {
         if self.own_head().is_some_and(|stored| stored.is_outdated()) {
             self.keep_head(head);

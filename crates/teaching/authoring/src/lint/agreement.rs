@@ -1,4 +1,4 @@
-//! Sentences and commands with a gap that disagree with the check or the solution. A validation
+//! Sentences and commands with a gap that disagree with the check or the solution. Validation
 //! reads neither, so a learner who follows them is the first to fail.
 
 use lesson::checks::condition::{Cmp, Condition, Kind, Line, Select, Value, Where};

@@ -48,7 +48,7 @@ pub struct TimedInput {
     pub at: u64,
     /// What.
     pub input: UserInput,
-    /// The meaning of the input, if it needs one. Acts of format 1 have none.
+    /// The meaning of the input, if it needs one. Inputs of format 1 have none.
     pub bindings: Option<Bindings>,
     /// Whether a link may join this key to the text before it ([`Workbench::continues`]).
     pub continues: bool,
