@@ -2,6 +2,7 @@
 
 pub mod ask;
 pub mod attached;
+pub(crate) mod blocks;
 pub mod bundle;
 pub mod cluster;
 pub mod course;

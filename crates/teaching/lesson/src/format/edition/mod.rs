@@ -7,9 +7,10 @@ mod checks;
 mod commands;
 
 use crate::format::attached;
+use crate::format::blocks::{fence_word, is_fence};
 use crate::format::draw;
 use crate::format::header::KEYS;
-use crate::format::lesson::{Lesson, fence_word, is_fence};
+use crate::format::lesson::Lesson;
 use crate::format::markdown::{Block, plain, source_blocks, write};
 use crate::format::saved::as_meant;
 use crate::format::summary::Summary;
