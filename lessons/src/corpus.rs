@@ -8,6 +8,7 @@
 //! - `storage.json`, `storage-course.json` and `storage-recording.json` hold a browser's storage in
 //!   our course, in a teacher's and in the recorder, with what the page showed.
 //! - `scorm.json` holds what a learning platform knew of a student.
+//! - `certificate.json` holds a certificate's name, lessons and code, and the file that proves it.
 
 use crate::{lessons, ours, text};
 use lesson_text::stamp;

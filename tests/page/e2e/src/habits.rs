@@ -85,6 +85,13 @@ impl Journey {
         self.script(keep, &json!([])).map(drop)
     }
 
+    /// The text of the file that was offered last.
+    pub fn offered_text(&self) -> Result<String> {
+        self.wait_until("!!window.offered")?;
+        let text = self.script("return window.offered.text()", &json!([]))?;
+        text.as_str().map(str::to_owned).context("no file was offered")
+    }
+
     /// The end of the address that the page offers.
     pub fn offered_link(&self) -> Result<String> {
         self.see("[data-link]")?;

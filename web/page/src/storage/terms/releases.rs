@@ -5,6 +5,8 @@ use super::{BROWSER, Browser};
 use crate::storage::rule::{Attempt, Note, Summary};
 use crate::storage::{Journal, Seat};
 use serde::Deserialize;
+use serde::de::IgnoredAny;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -13,13 +15,19 @@ struct Corpus {
     kept: Stores,
 }
 
-/// A lab's name and the number of a piece.
-type PieceKey = (String, usize);
-
 #[derive(Deserialize)]
 struct Stores {
     local: Vec<(String, String)>,
-    pieces: Vec<(PieceKey, (usize, String))>,
+    pieces: Vec<Row>,
+}
+
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Row {
+    /// Its key is a lab's name and the piece's number.
+    Piece((String, usize), (usize, String)),
+    /// Only pages up to 1.3 read these (`web/shelf.js`).
+    Guard(IgnoredAny, BTreeMap<String, String>),
 }
 
 fn corpora() -> Vec<PathBuf> {
@@ -41,7 +49,12 @@ fn browser_of(file: &Path) -> Browser {
     for (key, value) in kept.local {
         browser.small.insert(key, course::corpus::restored(&value).unwrap());
     }
-    browser.database.extend(kept.pieces.into_iter().map(|(key, (_, text))| (key, text)));
+    for row in kept.pieces {
+        match row {
+            Row::Piece(key, (_, text)) => drop(browser.database.insert(key, text)),
+            Row::Guard(_, fields) => assert!(fields.is_empty()),
+        }
+    }
     browser
 }
 

@@ -1,6 +1,7 @@
 //! Keeps the storage of a browser in which lessons were begun, as the page writes it: run once for
 //! a release, with its page (`ENXAME_PAGE`). Later releases must open it (`journeys/kept.rs`).
 
+mod certificate;
 mod term;
 
 use anyhow::{Context, Result, ensure};
@@ -77,12 +78,13 @@ const TAKE: &str = "
 /// Plays in the page, and gives the text of a file.
 type Maker = fn() -> Result<String>;
 
-const FILES: [(&str, Maker); 5] = [
+const FILES: [(&str, Maker); 6] = [
     ("storage.json", in_our_course),
     ("storage-course.json", in_a_teachers_course),
     ("storage-recording.json", in_the_recorder),
     ("storage-term.json", term::after_a_term),
     ("scorm.json", in_a_platform),
+    ("certificate.json", certificate::of_two_lessons),
 ];
 
 fn main() -> Result<()> {

@@ -16,7 +16,7 @@
 //! Then Bruno takes a seat of his own and does a step of B, and she returns.
 
 use crate::{FIELD, link_of_course, taken, type_line};
-use anyhow::{Context, Result};
+use anyhow::Result;
 use e2e::Journey;
 use e2e::kept::term_file;
 use e2e::key::{CONTROL, ENTER};
@@ -108,6 +108,9 @@ fn change_student(school: &Journey, button: &str) -> Result<()> {
     enter_course(school, "")?;
     school.script("window.isFormer = true", &json!([]))?;
     school.press(&format!("[data-custody={button}]"))?;
+    // The page may ask which unsigned lessons are the next student's, and none of them is.
+    school.wait_until("!window.isFormer || document.querySelector('[data-reply=become]')")?;
+    school.activate("[data-reply=become]")?;
     school.wait_until("!window.isFormer && document.querySelector('[data-simulator=here] .home')")
 }
 
@@ -158,6 +161,9 @@ fn enter_course(journey: &Journey, link: &str) -> Result<()> {
 
 fn open(journey: &Journey, lesson: char) -> Result<()> {
     journey.goto(&format!("?licao=redes-{lesson}"))?;
+    // A new tab asks who is studying.
+    journey.see("[data-ready], [data-who]")?;
+    journey.activate("[data-who=return]")?;
     journey.see("[data-simulator=here] :is([data-step-state=current], [data-lesson-finished])")?;
     journey.see(FIELD)
 }
@@ -189,9 +195,7 @@ fn all_works(journey: &Journey, [name, key]: Student) -> Result<String> {
         journey.keys(text)?;
     }
     journey.keys(&ENTER.to_string())?;
-    journey.wait_until("window.offered")?;
-    let text = journey.script("return window.offered.text()", &json!([]))?;
-    text.as_str().map(str::to_owned).context("no file was offered")
+    journey.offered_text()
 }
 
 fn drop_works(journey: &Journey, file: &str) -> Result<()> {
