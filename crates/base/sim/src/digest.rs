@@ -1,8 +1,8 @@
 //! A 64-bit digest of any serializable value, the same on every platform.
 //!
 //! FNV-1a over an explicit byte encoding: one tag byte for each kind of value, integers
-//! as eight (or sixteen) little-endian bytes, lengths written out. It is for comparing two
-//! runs, not for keeping anything safe: FNV is easy to collide on purpose.
+//! as eight (or sixteen) little-endian bytes, lengths written out. Seeds and image IDs
+//! come from it, so saved work depends on its values. It is not cryptographic.
 
 use std::fmt;
 
@@ -36,7 +36,7 @@ impl Hasher {
 /// differs from every value that does not refuse.
 pub fn digest<T: Serialize + ?Sized>(value: &T) -> u64 {
     let mut hash = Hasher(Fnv::new());
-    if let Err(Refused(text)) = support::plainly(|| value.serialize(&mut hash)) {
+    if let Err(Refused(text)) = value.serialize(&mut hash) {
         hash.text(b'!', text.as_bytes());
     }
     hash.0.finish()

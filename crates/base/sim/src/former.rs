@@ -10,7 +10,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
 
 use crate::Stream;
 
@@ -40,11 +39,11 @@ pub enum Use {
 }
 
 /// The streams as they would be, and what they have given.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Former(BTreeMap<String, Names>);
 
 /// Names of one stream, in the order of their draws.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 struct Names {
     stream: Stream,
     then: Vec<String>,

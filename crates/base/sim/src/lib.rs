@@ -10,7 +10,8 @@
 //! | [`random`] | [`Streams`]: one named generator per consumer, steerable for replays |
 //! | `former` | names as the first release drew them, beside today's |
 //! | [`net`] | [`Net`]: links between [`Host`]s, their latency and their faults |
-//! | [`trace`] | [`Trace`]: a ring of what happened, and [`digest`] to compare two runs |
+//! | [`trace`] | [`Trace`]: a ring of what happened |
+//! | `digest` | [`digest`]: a hash from which seeds and IDs are made |
 //! | `altered` | labs as a later release may have them, for tests |
 //!
 //! **Invariant:** no clock, no thread, no float and no hash map: the same seed and the same

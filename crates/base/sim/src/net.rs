@@ -11,17 +11,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
 
 use crate::{Span, Stream, Time};
 
 /// One machine on the network.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(transparent)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Host(pub u32);
 
 /// The fate of a message.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// The message arrives at that time.
     Deliver(Time),
@@ -30,7 +28,7 @@ pub enum Fate {
 }
 
 /// The network between all hosts.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Net {
     base_latency: Span,
     jitter: Span,
@@ -46,7 +44,6 @@ pub struct Net {
     /// Side of each host while the network is split; a host on no side reaches no side.
     split: Option<BTreeMap<Host, u32>>,
     /// When the last message on each directed link arrives.
-    #[serde(with = "support::entries")]
     arrivals: BTreeMap<(Host, Host), Time>,
 }
 
@@ -230,14 +227,6 @@ mod tests {
     }
 
     #[test]
-    fn the_digest_is_pinned() {
-        let mut net = Net::new();
-        net.cut_link(B, A);
-        net.fate(Time(9), A, C, &mut Stream::new(1, "x"));
-        assert_eq!(crate::digest(&net), 11_145_688_905_652_811_163);
-    }
-
-    #[test]
     fn a_later_message_never_overtakes() {
         let mut net = Net::new();
         let mut stream = Stream::new(1, "net");
@@ -301,16 +290,5 @@ mod tests {
         assert!((850..1_150).contains(&lost(B, A)));
         assert_eq!(lost(A, C), 0);
         assert_eq!(lost(B, B), 0);
-    }
-
-    #[test]
-    fn saves_as_json() {
-        let mut net = Net::new();
-        let mut stream = Stream::new(5, "net");
-        net.fate(Time(1), A, B, &mut stream);
-        net.cut_link(A, B);
-        net.split(&[vec![A], vec![B]]);
-        let text = serde_json::to_string(&net).unwrap();
-        assert_eq!(serde_json::from_str::<Net>(&text).unwrap(), net);
     }
 }

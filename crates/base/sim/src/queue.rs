@@ -1,16 +1,15 @@
 //! What happens next: events ordered by time, then by the order they were put in.
 //!
-//! **Invariant:** two events of one time come out in the order they went in, also after a
-//! save and a load, so a run never depends on how the queue is built inside.
+//! **Invariant:** two events of one time come out in the order they went in, so a run never
+//! depends on how the queue is built inside.
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
 
 use crate::Time;
 
 /// Names one scheduled event, to cancel it. Never given out twice by one queue.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Ticket {
     at: Time,
     number: u64,
@@ -24,12 +23,8 @@ impl Ticket {
 }
 
 /// Events that have not happened yet.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Queue<E> {
-    #[serde(
-        with = "support::entries",
-        bound(serialize = "E: Serialize", deserialize = "E: Deserialize<'de>")
-    )]
     events: BTreeMap<Ticket, E>,
     next_number: u64,
 }
@@ -135,18 +130,5 @@ mod tests {
         assert_eq!(queue.get(second), Some(&2));
         assert_eq!(queue.pop_due(Time(1)), Some((Time(1), 2)));
         assert_eq!(queue.cancel(second), None);
-    }
-
-    #[test]
-    fn json_keeps_order_and_numbering() {
-        let mut queue = Queue::new();
-        queue.schedule(Time(2), "x".to_owned());
-        queue.schedule(Time(2), "y".to_owned());
-        let text = serde_json::to_string(&queue).unwrap();
-        let mut loaded: Queue<String> = serde_json::from_str(&text).unwrap();
-        assert_eq!(loaded, queue);
-        loaded.schedule(Time(2), "z".to_owned());
-        let order: Vec<_> = loaded.iter().map(|(_, event)| event.as_str()).collect();
-        assert_eq!(order, ["x", "y", "z"]);
     }
 }

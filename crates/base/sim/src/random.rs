@@ -12,13 +12,12 @@ use std::collections::{BTreeMap, VecDeque};
 
 use rand::{Rng, SeedableRng};
 use rand_pcg::Pcg32;
-use serde::{Deserialize, Serialize};
 
 use crate::former::{Former, Use};
 use support::Fnv;
 
 /// All generators of one run.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Streams {
     seed: u64,
     streams: BTreeMap<String, Stream>,
@@ -82,7 +81,7 @@ impl Streams {
 }
 
 /// One generator and the answers it has been told to give first.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Stream {
     generator: Pcg32,
     steered: VecDeque<u64>,
@@ -272,16 +271,5 @@ mod tests {
         let mut own = [0; 9];
         free.fill(&mut own);
         assert_eq!(bytes, own);
-    }
-
-    #[test]
-    fn a_saved_stream_goes_on_where_it_was() {
-        let mut stream = Stream::new(3, "s");
-        stream.next_u32();
-        stream.steer([1]);
-        let text = serde_json::to_string(&stream).unwrap();
-        let mut loaded: Stream = serde_json::from_str(&text).unwrap();
-        assert_eq!(loaded, stream);
-        assert_eq!(loaded.range(0, 9), 1);
     }
 }

@@ -5,16 +5,13 @@
 use std::fmt;
 use std::ops::{Add, AddAssign, Div, Mul, Sub};
 
-use serde::{Deserialize, Serialize};
 
 /// A point in simulated time: microseconds since the lab's start.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(transparent)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Time(pub u64);
 
 /// A length of simulated time in microseconds.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(transparent)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Span(pub u64);
 
 impl Time {
@@ -179,10 +176,5 @@ mod tests {
         assert_eq!(Span::secs(2) + Span::ms(500), Span(2_500_000));
         assert_eq!(Span::hours(1), Span::ms(3_600_000));
         assert_eq!((Time::from_ms(12_345) + Span::us(9)).to_string(), "+12.345s");
-    }
-
-    #[test]
-    fn a_time_is_a_bare_number_in_json() {
-        assert_eq!(serde_json::to_string(&Time(42)).unwrap(), "42");
     }
 }

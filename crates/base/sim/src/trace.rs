@@ -2,12 +2,11 @@
 
 use std::collections::VecDeque;
 
-use serde::{Deserialize, Serialize};
 
 use crate::Time;
 
 /// Keeps the newest `capacity` lines and counts the rest.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Trace<T> {
     capacity: u32,
     forgotten: u64,
@@ -57,13 +56,6 @@ impl<T> Trace<T> {
     }
 }
 
-impl<T: Serialize> Trace<T> {
-    /// Equal for two rings that hold the same lines at the same positions.
-    pub fn digest(&self) -> u64 {
-        crate::digest(self)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -81,17 +73,5 @@ mod tests {
         assert_eq!(trace.since(0).count(), 2);
         trace.clear();
         assert_eq!((trace.position(), trace.iter().count()), (3, 0));
-    }
-
-    #[test]
-    fn the_digest_sees_lines_and_times() {
-        let mut one = Trace::new(4);
-        one.push(Time(1), "x");
-        let mut two = one.clone();
-        assert_eq!(one.digest(), two.digest());
-        two.push(Time(2), "y");
-        assert_ne!(one.digest(), two.digest());
-        one.push(Time(3), "y");
-        assert_ne!(one.digest(), two.digest());
     }
 }

@@ -1,11 +1,17 @@
-//! What follows from the rest of a value and is kept only because making it anew is slow.
+//! A cache: a value that follows from the rest of its owner, and is slow to compute.
 
+use std::fmt;
 use std::ops::{Deref, DerefMut};
 
-/// Left out of comparisons, and to be left out of saves with `#[serde(skip)]`: after a load it
-/// is its type's default, and whoever holds it must be able to make it anew from that.
-#[derive(Clone, Debug, Default)]
+/// Comparisons and `Debug` ignore it, so equal labs stay equal whatever each has cached.
+#[derive(Clone, Default)]
 pub struct Derived<T>(pub T);
+
+impl<T> fmt::Debug for Derived<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("..")
+    }
+}
 
 impl<T> PartialEq for Derived<T> {
     fn eq(&self, _: &Self) -> bool {

@@ -165,36 +165,36 @@ impl<'de, T: Deserialize<'de> + 'static> Deserialize<'de> for Rc<T> {
 #[cfg(test)]
 mod tests {
     use super::Rc;
-    use crate::plainly;
     use crate::scope::Lasting;
-    use serde::{Deserialize, Serialize};
 
-    #[derive(Debug, PartialEq, Serialize, Deserialize)]
-    struct Held {
-        #[serde(with = "crate::scope")]
-        values: Vec<Rc<Vec<Rc<String>>>>,
-    }
+    type Words = Vec<Rc<Vec<Rc<String>>>>;
 
-    fn held() -> Held {
+    fn words() -> Words {
         let word = Rc::new("ab".to_owned());
         let two = Rc::new(vec![Rc::clone(&word), word]);
-        Held { values: vec![Rc::clone(&two), Rc::new(vec![Rc::new("ab".to_owned())]), two] }
+        vec![Rc::clone(&two), Rc::new(vec![Rc::new("ab".to_owned())]), two]
+    }
+
+    fn write(words: &Words) -> String {
+        Lasting::default().within(|| serde_json::to_string(words)).unwrap()
+    }
+
+    fn read(text: &str) -> serde_json::Result<Words> {
+        Lasting::default().within(|| serde_json::from_str(text))
     }
 
     #[test]
     fn each_allocation_is_written_once() {
-        let text = serde_json::to_string(&held()).unwrap();
         let first = r#"{"+":[{"+":"ab"},{"=":0}]}"#;
         let other = r#"{"+":[{"+":"ab"}]}"#;
-        assert_eq!(text, format!(r#"{{"values":[{first},{other},{{"=":1}}]}}"#));
+        assert_eq!(write(&words()), format!(r#"[{first},{other},{{"=":1}}]"#));
     }
 
     #[test]
     fn what_was_shared_is_shared_again() {
-        let text = serde_json::to_string(&held()).unwrap();
-        let again: Held = serde_json::from_str(&text).unwrap();
-        assert_eq!(again, held());
-        let [one, other, two] = again.values.as_slice() else { panic!("three") };
+        let again = read(&write(&words())).unwrap();
+        assert_eq!(again, words());
+        let [one, other, two] = again.as_slice() else { panic!("three") };
         assert!(Rc::ptr_eq(one, two) && !Rc::ptr_eq(one, other));
         assert!(Rc::ptr_eq(&one[0], &one[1]) && !Rc::ptr_eq(&one[0], &other[0]));
     }
@@ -216,23 +216,14 @@ mod tests {
     #[test]
     fn outside_of_a_scope_it_is_its_value() {
         let plain = r#"[["ab","ab"],["ab"],["ab","ab"]]"#;
-        assert_eq!(serde_json::to_string(&held().values).unwrap(), plain);
-        assert_eq!(
-            plainly(|| serde_json::to_string(&held()).unwrap()),
-            format!(r#"{{"values":{plain}}}"#)
-        );
-        let read: Vec<Rc<Vec<Rc<String>>>> = serde_json::from_str(plain).unwrap();
-        assert_eq!(read, held().values);
+        assert_eq!(serde_json::to_string(&words()).unwrap(), plain);
+        assert_eq!(serde_json::from_str::<Words>(plain).unwrap(), words());
     }
 
     #[test]
     fn a_number_of_nothing_or_of_another_type_is_an_error() {
-        for text in [
-            r#"{"values":[{"=":0}]}"#,
-            r#"{"values":[{"+":[{"+":"ab"}]},{"=":0}]}"#,
-            r#"{"values":[{"+":[{"=":0}]}]}"#,
-        ] {
-            let error = serde_json::from_str::<Held>(text).unwrap_err();
+        for text in [r#"[{"=":0}]"#, r#"[{"+":[{"+":"ab"}]},{"=":0}]"#, r#"[{"+":[{"=":0}]}]"#] {
+            let error = read(text).unwrap_err();
             assert!(error.to_string().starts_with("no shared value has the number 0"), "{error}");
         }
         // and the scope that failed is closed

@@ -9,13 +9,12 @@ use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
 use api::{ApiError, Item, Request, Response};
-use support::snapshot::{Load, Save};
 
 /// Ctrl+P, Ctrl+Q.
 const DETACH_KEYS: [u8; 2] = [16, 17];
 
 /// An attached program.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Attach {
     /// Opens the stream.
     open: Request,

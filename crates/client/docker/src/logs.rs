@@ -11,10 +11,9 @@ use crate::sub::{Io, answer_of};
 use api::{ApiError, Item, LogDetails, Request, Response, Task, dispatch::LogLine};
 use std::collections::{BTreeMap, VecDeque};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A stream of lines under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Logs {
     pub(crate) request: Request,
     /// The text for a 404.
@@ -30,7 +29,7 @@ pub(crate) struct Logs {
 
 /// Whose lines they are. A task that is made while its service is followed is asked for when its
 /// first line comes (docker/cli `service/logs.go`, `taskFormatter`).
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Prefixes {
     style: Style,
     names: Names,
@@ -46,7 +45,7 @@ pub(crate) struct Prefixes {
 }
 
 /// How a prefix is written.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Style {
     pub(crate) no_resolve: bool,
     pub(crate) no_task_ids: bool,

@@ -8,7 +8,6 @@ use crate::wording::swarm::{self, BadPort};
 use crate::wording::usage;
 use api::{ApiError, Complaint, ErrorKind, Note, Noun, Release};
 use serde::{Deserialize, Serialize};
-use support::snapshot::{Load, Save};
 
 /// The words with which the client passes on a daemon's refusal.
 pub(crate) const FROM_DAEMON: &str = "Error response from daemon: ";
@@ -165,7 +164,7 @@ pub fn repeated_in(text: &str, known: &[(String, MessageKind)]) -> Vec<MessageKi
 }
 
 /// A text of the client, and the kinds of the sentences in it.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Message {
     pub(crate) text: String,
     pub(crate) kinds: Vec<MessageKind>,

@@ -6,7 +6,6 @@ use crate::message::Message;
 use crate::script::{Cx, Flow, Part, Stop, confused, error_text, fail, not_found_text};
 use api::{ApiError, Noun, Request, Response};
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// Prints a list as `--format` and `-q` want it.
 pub(crate) fn show(cx: &mut Cx<'_>, parsed: &Parsed, listing: &Listing) -> Flow {
@@ -116,7 +115,7 @@ pub(crate) fn end_with(errors: Vec<Message>) -> Flow {
 }
 
 /// Names of nodes and services by id; what is gone keeps its id.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Names {
     pub(crate) nodes: BTreeMap<String, String>,
     pub(crate) services: BTreeMap<String, String>,

@@ -7,14 +7,13 @@ use crate::MessageKind;
 use api::{ApiError, Item, Release, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// Numbers a command's outstanding requests, chosen by the command, unique within it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Call(pub u32);
 
 /// A command's surroundings when it starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Env {
     /// The Docker that is installed.
     pub release: Release,
@@ -34,16 +33,14 @@ pub struct Env {
     pub cwd: String,
     /// Names in the order in which the client goes through its maps. Docker's order is one of
     /// chance; here it is the file's, unless a replay knows better.
-    #[serde(default)]
     pub order: Vec<String>,
     /// The file at [`crate::config_path`], which the client reads before all else; empty if there
     /// is none.
-    #[serde(default)]
     pub config: Vec<u8>,
 }
 
 /// The input with which a command goes on. Each one carries the present instant.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Input {
     /// The first resumption.
     Start,
@@ -75,7 +72,7 @@ pub enum Input {
 }
 
 /// A command's wish.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Step {
     /// One request, one answer.
     Ask(Call, Request),
@@ -129,7 +126,7 @@ pub enum Step {
 }
 
 /// What the client knows of a deployment, and a swarm does not keep.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DeployEvent {
     /// `stack deploy` has read one of its files, and has not parsed it yet.
     Read {
@@ -152,7 +149,7 @@ pub enum DeployEvent {
 }
 
 /// A Compose file as `stack deploy` has read it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StackFile {
     /// Its absolute path. Standard input has none.
     pub path: Option<String>,
@@ -161,5 +158,5 @@ pub struct StackFile {
 }
 
 /// The surroundings that every resumption hears of beside its input.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Now(pub Timestamp);

@@ -6,10 +6,9 @@ use crate::process::{Call, Input, Step};
 use crate::script::{Got, error_text};
 use crate::sub::{Io, answer_of};
 use api::{Item, PullItem, Reference, Request, Response};
-use support::snapshot::{Load, Save};
 
 /// A pull under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Pull {
     /// Until it is sent.
     request: Option<Request>,

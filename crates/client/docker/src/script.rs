@@ -18,11 +18,10 @@ use crate::sub::{Io, Sub};
 use api::{ApiError, ErrorKind, Note, Noun, Release, Request, Response, Timestamp, Words};
 use std::any::Any;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// A running client command.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Process {
     argv: Vec<String>,
     env: Env,
@@ -33,19 +32,14 @@ pub struct Process {
     stdin: Vec<u8>,
     eof: bool,
     ended: bool,
-    #[serde(skip)]
     begun: Derived<Option<Begun>>,
-    #[serde(skip)]
     kept: Derived<Kept>,
     /// Standard output of the waiting [`Sub`] is dropped.
-    #[serde(default)]
     muted: bool,
     /// Flags and keys without effect. They are held back until it is known that the command is not
     /// refused.
-    #[serde(default)]
     ignored: Vec<Words>,
     /// The notes that came with errors of the daemon. They follow the last words of the command.
-    #[serde(default)]
     notes: Vec<Note>,
 }
 
@@ -54,14 +48,14 @@ pub struct Process {
 type Kept = BTreeMap<usize, (usize, usize, std::rc::Rc<dyn Any>)>;
 
 /// The answer to one question, and the instant at which it came.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Entry {
     now: Now,
     got: Got,
 }
 
 /// The answer to a question.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Got {
     /// The daemon's answers, in the order of the requests.
     Answers(Vec<Result<Response, ApiError>>),

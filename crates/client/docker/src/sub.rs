@@ -10,7 +10,6 @@ use crate::service::progress::Converge;
 use crate::system::events::Events;
 use api::{ApiError, Request, Response, Timestamp};
 use serde::{Deserialize, Serialize};
-use support::snapshot::{Load, Save};
 
 /// The surroundings of a waiting part.
 pub(crate) struct Io<'a> {
@@ -65,7 +64,7 @@ pub(crate) enum Asked {
 }
 
 /// A part of a command that waits.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Sub {
     Ask(Vec<Asked>),
     ReadFile(String),

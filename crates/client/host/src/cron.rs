@@ -14,7 +14,6 @@ use api::{Note, Timestamp};
 pub use night::Night;
 use os::users::{Account, ROOT_PATH};
 use std::collections::{BTreeMap, VecDeque};
-use support::snapshot::{Load, Save};
 use table::Mistake;
 pub use table::{Job, Schedule};
 
@@ -35,7 +34,7 @@ const FOLDERS: [(&str, &str); 4] = [
 ];
 
 /// The cron of one machine.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cron {
     pub(crate) is_stopped: bool,
     log: VecDeque<(Timestamp, Logged)>,
@@ -46,7 +45,7 @@ pub struct Cron {
 }
 
 /// An entry of cron's log, about the job in a session.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Logged {
     Started { session: u32, user: String, command: String },
     Printed(u32),

@@ -22,7 +22,6 @@ use api::{Complaint, Note};
 use lab::{Machine, Printed};
 use os::users::{Account, User};
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 use system::System;
 
 /// How a program begins.
@@ -59,7 +58,7 @@ impl<P> Start<P> {
 }
 
 /// A program that has not ended at once.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Program {
     /// Waits before it says that nobody answers.
     SshFails {

@@ -7,10 +7,9 @@ use super::ssh::server::{Server, read_sshd, run_sshd, start_sshd};
 use super::system::{Change, Report, System};
 use super::systemd::told;
 use super::{Start, done, failed, lacking, noted};
-use support::snapshot::{Load, Save};
 
 /// The state of cron and sshd on one machine.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Units {
     pub cron: Cron,
     pub(crate) ssh: Server,

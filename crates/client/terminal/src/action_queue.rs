@@ -25,10 +25,9 @@ use host::machine::{self, NetAnswer, NetRequest, Way};
 use host::nfs::mount::note_on_waiting;
 use lab::nfs::RETRY_US;
 use lab::{Answer, Fault, HttpOutcome, HttpReply, Machine};
-use support::snapshot::{Load, Save};
 
 /// One thing to do at this instant.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Action {
     /// Resumes a shell: terminal, session.
     Shell(Machine, u32, sh::Input),
@@ -47,7 +46,7 @@ pub(crate) enum Action {
 }
 
 /// The receiver of a timer.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "a desk has a timer or two for each terminal")]
 pub(crate) enum Timer {
     /// A question of a shell is answered.
@@ -77,7 +76,7 @@ impl Timer {
 }
 
 /// The sender of a web request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Asker {
     /// A tool of a shell; `connect`: only whether something listens.
     Tool { at: At, connect: bool },

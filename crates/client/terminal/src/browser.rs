@@ -24,7 +24,6 @@ use os::{HttpRequest, HttpResponse};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// The most redirections that one visit follows.
 const REDIRECTIONS: u32 = 10;
@@ -130,7 +129,7 @@ pub enum Failure {
     TooLarge,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Browser {
     page: Rc<Page>,
     at: Option<Address>,
@@ -145,7 +144,7 @@ pub(crate) struct Browser {
     pool: Pool,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Awaited {
     /// The document, after so many redirections.
     Document(u32),

@@ -10,10 +10,9 @@ use api::{ErrorKind, Noun, Request};
 use docker::{DeployEvent, MessageKind, StackFile};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// What one `docker stack deploy` has read.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deployment {
     /// The stack's name.
     pub stack: String,
@@ -32,7 +31,7 @@ pub struct Deployment {
 }
 
 /// A `stack deploy` or `service create` that failed before the swarm had all its services.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct RefusedDeployment {
     /// The command and its error.
     pub command: Finished,
@@ -42,7 +41,7 @@ pub struct RefusedDeployment {
     pub missing: Option<(Noun, String)>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Deployments {
     /// The last accepted one of each stack, the newest last.
     accepted: Vec<Rc<Deployment>>,
@@ -50,7 +49,7 @@ pub(crate) struct Deployments {
 }
 
 /// What a running client has told of its deployment.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Deploying {
     unsent: Option<Deployment>,
     missing: Option<(Noun, String)>,

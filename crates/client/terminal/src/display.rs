@@ -4,7 +4,6 @@
 
 use crate::block::Line;
 use api::Note;
-use support::snapshot::{Load, Save};
 
 /// No terminal is wider: the cursor stops there.
 const WIDEST: u32 = 1000;
@@ -19,7 +18,7 @@ const MAX_LINES: usize = 4_000;
 const MAX_NOTES: usize = 64;
 
 /// The lines a command printed, and where the next character goes.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Display {
     lines: Vec<Line>,
     row: u32,

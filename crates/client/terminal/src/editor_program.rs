@@ -10,7 +10,6 @@ mod vi;
 
 use api::{Legacy, Quirk};
 use sh::Key;
-use support::snapshot::{Load, Save};
 
 /// The sign that stands before the cursor's character on an editor's screen.
 pub const CARET: char = '▏';
@@ -30,7 +29,7 @@ pub(crate) enum Asked {
 }
 
 /// A file being edited.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Nano {
     name: String,
     lines: Vec<String>,
@@ -56,7 +55,7 @@ pub(crate) struct Nano {
     has_former_keys: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Ask {
     Nothing,
     /// Save before leaving?

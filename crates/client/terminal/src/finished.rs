@@ -2,7 +2,6 @@
 
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
-use support::snapshot::{Load, Save};
 
 /// One simple command that ended: each command of a pipe or of a loop gives one. A line that the
 /// shell itself refused gives one without words.
@@ -97,7 +96,7 @@ pub struct MachineFile {
 }
 
 /// Things that the shell cannot do itself and hands to its owner.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WorkbenchEvent {
     /// A lab word that concerns the lesson or the page: `ajuda`, `dica`, `passo`, `desfazer`,
     /// `refazer`, `reiniciar`, `solucao`, `compartilhar`. The canonical Portuguese word, without

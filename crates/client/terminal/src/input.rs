@@ -6,7 +6,6 @@ use api::Timestamp;
 use lab::{Fault, LabConfig};
 use serde::{Deserialize, Serialize};
 pub use sh::{Key, LineEdit};
-use support::snapshot::{Load, Save};
 
 /// One act of a person (or of a lesson that plays one).
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -112,7 +111,7 @@ pub enum WorkbenchInput {
 }
 
 /// An input and when it came.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Logged {
     /// Simulated time.
     pub at: Timestamp,
@@ -121,7 +120,7 @@ pub struct Logged {
 }
 
 /// Everything that made a workbench what it is: replaying it gives an equal workbench.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct InputLog {
     /// The lab at its start.
     pub config: LabConfig,

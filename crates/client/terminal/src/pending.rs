@@ -10,16 +10,15 @@ use crate::session::Program;
 use crate::terminal::Terminal;
 use crate::workbench::Workbench;
 use lab::Machine;
-use support::snapshot::{Load, Save};
 
 /// The last input was a text for this terminal, which should now look like this.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Pending {
     terminal: Machine,
     look: Look,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Look {
     /// The text stands in the prompt's line, and the terminal has this revision.
     Line(u64),

@@ -7,10 +7,9 @@ use lab::{CallId, Machine};
 use litemap::LiteMap;
 use os::users::User;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// A program's question: its terminal, session and ticket.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct At {
     pub(crate) terminal: Machine,
     pub(crate) session: u32,
@@ -18,7 +17,7 @@ pub(crate) struct At {
 }
 
 /// One shell.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Session {
     /// Where it runs.
     pub(crate) machine: Machine,
@@ -33,7 +32,7 @@ pub(crate) struct Session {
 }
 
 /// A program the host runs.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Child {
     pub(crate) words: Vec<String>,
     pub(crate) cwd: String,
@@ -60,7 +59,7 @@ pub(crate) struct Child {
 }
 
 /// A nested prompt as far as it can be seen from outside.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Inside {
     pub(crate) container: String,
     /// The line being typed.
@@ -70,7 +69,7 @@ pub(crate) struct Inside {
 }
 
 /// The kind of a program, with its state.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Program {
     Docker {
         process: Box<docker::Process>,
@@ -92,7 +91,7 @@ pub(crate) enum Program {
 }
 
 /// Where a client's requests go.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     Machine(Machine),
     /// Nobody listens there.
@@ -102,7 +101,7 @@ pub(crate) enum Target {
 }
 
 /// `watch`
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Watch {
     pub(crate) command: String,
     pub(crate) every_us: u64,
@@ -113,7 +112,7 @@ pub(crate) struct Watch {
 }
 
 /// Why a terminal reads: for the program with this ticket.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Reading {
     pub(crate) session: u32,
     pub(crate) ticket: sh::Ticket,

@@ -8,7 +8,6 @@ use lab::Machine;
 use litemap::LiteMap;
 use std::collections::VecDeque;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Most blocks kept.
 const MAX_BLOCKS: usize = 500;
@@ -17,7 +16,7 @@ const MAX_BLOCKS: usize = 500;
 const MAX_NOTED: usize = 64;
 
 /// A terminal on a machine.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Terminal {
     pub(crate) machine: Machine,
     pub(crate) sessions: LiteMap<u32, Session>,
@@ -48,7 +47,7 @@ pub(crate) struct Terminal {
 }
 
 /// A line under way in one session of the stack.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Running {
     pub(crate) session: u32,
     pub(crate) line: String,

@@ -7,23 +7,14 @@ use crate::terminal::Terminal;
 use lab::Machine;
 use litemap::LiteMap;
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
+use support::Derived;
 
 /// See the module's page.
-#[derive(Clone, Debug, Default, Save, Load)]
-#[serde(transparent)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Terminals {
     map: LiteMap<Machine, Terminal>,
-    /// Views are brought up to date before a workbench is given away: neither a save nor a
-    /// comparison needs any of this.
-    #[serde(skip)]
-    touched: BTreeSet<Machine>,
-}
-
-impl PartialEq for Terminals {
-    fn eq(&self, other: &Self) -> bool {
-        self.map == other.map
-    }
+    /// Views are brought up to date before a workbench is given away, so this is no state.
+    touched: Derived<BTreeSet<Machine>>,
 }
 
 impl Terminals {

@@ -21,7 +21,6 @@ use host::units::Units;
 use lab::{CallId, Fault, FaultError, HttpReply, Lab, LabConfig, Machine, Origin, RequestId, View};
 use litemap::LiteMap;
 use std::collections::{BTreeMap, VecDeque};
-use support::snapshot::{Load, Save};
 
 /// Terminals beside a machine's first one are counted in steps of this.
 pub(crate) const BESIDE: u32 = 1 << 16;
@@ -34,14 +33,12 @@ pub(crate) const fn is_unattended(terminal: Machine) -> bool {
     terminal.0 >= UNATTENDED
 }
 
-/// The lab, its terminals and what was done in them. A value: clone, compare, save it.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+/// The lab, its terminals and what was done in them. It is plain data, to clone and compare.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Workbench {
-    #[serde(with = "support::scope")]
     pub(crate) lab: Lab,
     pub(crate) terminals: Terminals,
     pub(crate) actions: VecDeque<Action>,
-    #[serde(with = "support::entries")]
     pub(crate) timers: BTreeMap<(Timestamp, u64), Timer>,
     /// Timers that came due on a machine that stands still.
     pub(crate) held: Vec<Timer>,
@@ -66,7 +63,6 @@ pub struct Workbench {
     pub(crate) next_minute: Timestamp,
     log: InputLog,
     /// See [`Workbench::set_client_order`].
-    #[serde(skip)]
     pub(crate) client_order: Vec<String>,
 }
 

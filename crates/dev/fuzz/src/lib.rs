@@ -12,8 +12,7 @@
 //! | [`lines`], [`words`] | generated command lines: nothing breaks down, everything ends soon |
 //! | [`readers`] | texts for sed, awk, SQL and the lab's other small languages |
 //! | [`works`] | random inputs: a lab comes back the same from its link, its file and a reload |
-//! | [`snapshot`] | a whole lab as bytes |
-//! | `value` | what must hold of the lab as a value: saved and loaded, played again |
+//! | `value` | the same inputs lead to the same lab |
 //! | `watch` | what must hold at every instant |
 //! | `settled` | what must hold once everything is whole again |
 //!
@@ -31,7 +30,6 @@ mod recovery;
 #[cfg(test)]
 mod regressions;
 mod settled;
-pub mod snapshot;
 mod topics;
 mod value;
 mod watch;
@@ -56,8 +54,7 @@ const HEALED_S: u64 = 300;
 const PROBE_S: u64 = 60;
 /// More events at one instant are a loop that never ends.
 const MAX_EVENTS_AT_ONCE: u64 = 10_000;
-/// Every so many inputs the workbench is saved and loaded; every so many seeds are played again.
-const SAVED_EVERY: u64 = 5;
+/// One in this many seeds is replayed.
 const REPLAYED_EVERY: u64 = 4;
 
 /// How much a seed (or several) went through.
@@ -205,11 +202,8 @@ impl SeedRun {
             self.pass(3 * SECOND_US)?;
         }
         let inputs = 6 + self.draws.below(14);
-        for act in 0..inputs {
+        for _ in 0..inputs {
             self.act()?;
-            if act % SAVED_EVERY == 0 {
-                value::saves(&self.workbench)?;
-            }
             // mostly things come thick and fast, sometimes they may settle
             let us = match self.draws.below(4) {
                 0 => self.draws.below(25 * SECOND_US),
@@ -435,6 +429,7 @@ fn names() -> impl Iterator<Item = String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use scenarios::outcome::Outcome;
 
     #[test]
     fn the_transcript_of_a_seed_leads_to_the_same_lab() {
@@ -443,7 +438,7 @@ mod tests {
             assert_eq!(world.play(None), Ok(()));
             world.tell("# the end".to_owned());
             let played = harness::transcript::workbench_after(&world.story).unwrap();
-            assert_eq!(played.lab().digest(), world.workbench.lab().digest(), "seed {seed}");
+            assert!(Outcome::of(played.lab()) == Outcome::of(world.workbench.lab()), "seed {seed}");
         }
     }
 }

@@ -1,24 +1,6 @@
-//! The lab is a value: what was saved loads to the same workbench, and the inputs lead to it again.
+//! The lab is a value: the same inputs lead to it again.
 
-use crate::snapshot;
 use terminal::{InputLog, Workbench};
-
-/// A save of this workbench loads to an equal one, and the two save to the same bytes.
-///
-/// # Errors
-/// What is not the same.
-pub(super) fn saves(workbench: &Workbench) -> Result<(), String> {
-    let saved = snapshot::save(workbench).map_err(|e| format!("the desk is not saved: {e}"))?;
-    let loaded = snapshot::load(&saved).map_err(|e| format!("the save is not loaded: {e}"))?;
-    if loaded != *workbench {
-        return Err("what was saved loads to another desk".to_owned());
-    }
-    let again = snapshot::save(&loaded).map_err(|e| format!("the desk is not saved: {e}"))?;
-    if again != saved {
-        return Err("what was loaded saves to other bytes".to_owned());
-    }
-    Ok(())
-}
 
 /// The inputs of `workbench`, given to the workbench as it was at the start, lead to the same
 /// workbench.

@@ -10,6 +10,7 @@ use lab::{Fault, Lab, Machine, Origin};
 use lesson::story::Story;
 use lesson::work::Head;
 use locale::Language;
+use scenarios::outcome::Outcome;
 use sim::Stream;
 use terminal::{FinishedLine, Workbench, WorkbenchInput};
 
@@ -230,9 +231,10 @@ fn watching_changes_no_outcome_and_keeps_a_bounded_number() {
         lab.run_until(api::Timestamp(lab.now().0 + 11 * SECOND_US));
         let replies =
             lab.take_replies().into_iter().map(|(_, reply)| (reply.outcome, reply.took_us));
-        (replies.collect::<Vec<_>>(), lab.digest())
+        replies.collect::<Vec<_>>()
     });
     assert_eq!(ends[0], ends[1]);
+    assert!(Outcome::of(&plain) == Outcome::of(&watched));
     assert_eq!([plain, watched].map(|lab| lab.watched_requests().count()), [0, MAX_WATCHED]);
 }
 

@@ -1,12 +1,7 @@
-//! A lab is a value, wherever it has got to: saved and loaded it is the same, and the same
-//! inputs at the same instants lead to it again.
-
-#![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
+//! A lab is a value: the same inputs at the same instants lead to it again, also from a copy.
 
 use api::{ClusterSpec, Request, ServiceMode, ServiceSpec, Timestamp};
 use test_support::dice::Dice;
-// The crate `bench` has compiled the code of a save. A test that names it reuses that code.
-use fuzz as _;
 use lab::{Fault, Lab, Machine};
 use scenarios::selftest;
 
@@ -69,44 +64,23 @@ fn start(seed: u64) -> Lab {
     lab
 }
 
-/// Saved and loaded, in the form of a workbench's save: another form's code takes minutes to
-/// compile.
-fn reload(lab: &Lab) -> Lab {
-    postcard::from_bytes(&postcard::to_vec(lab).unwrap()).unwrap()
-}
-
-#[test]
-fn a_save_of_any_reached_state_loads_to_an_equal_one() {
-    for seed in test_support::sweep::sample(2, 1..=SEEDS) {
-        let mut lab = start(seed);
-        let mut draws = Dice::new(seed);
-        for number in 1..=INPUTS {
-            let input = draw(&mut draws, number);
-            apply(&mut lab, &input);
-            assert!(reload(&lab) == lab, "seed {seed}, after input {number}: {input:?}");
-        }
-    }
-}
-
 #[test]
 fn replaying_the_inputs_reaches_an_equal_state() {
     for seed in test_support::sweep::sample(2, 1..=SEEDS) {
         let mut lab = start(seed);
         let mut draws = Dice::new(seed);
-        let mut log = Vec::new();
+        let (mut log, mut copies) = (Vec::new(), Vec::new());
         for number in 1..=INPUTS {
             let input = draw(&mut draws, number);
             apply(&mut lab, &input);
             log.push(input);
+            copies.push(lab.clone());
         }
+        // The copies share data with the lab, whose later inputs must not have changed them.
         let mut again = start(seed);
-        for (number, input) in log.iter().enumerate() {
-            // a save in the middle must not show either
-            if number == INPUTS / 2 {
-                again = reload(&again);
-            }
+        for (number, (input, copy)) in log.iter().zip(&copies).enumerate() {
             apply(&mut again, input);
+            assert!(again == *copy, "seed {seed}: {:?}", &log[..=number]);
         }
-        assert!(again == lab, "seed {seed}: {log:?}");
     }
 }

@@ -1,15 +1,11 @@
 //! The workbench as a person uses it: typing, running, breaking.
-//!
-//! These tests save workbenches. In the crate `terminal` they would compile the code of a save once
-//! more, and optimise it.
 
 #![allow(clippy::unwrap_used, reason = "a test says what went wrong by failing")]
 
 use api::Timestamp;
 use lab::{Fault, LabConfig};
+use scenarios::outcome::Outcome;
 use terminal::{Finished, FinishedLine, Key, Workbench, WorkbenchEvent, WorkbenchInput};
-// The crate `bench` has compiled the code of a save. A test that names it reuses that code.
-use fuzz::snapshot;
 
 struct Seat {
     workbench: Workbench,
@@ -483,18 +479,12 @@ fn a_log_gives_the_same_workbench_again() {
     again.take_finished();
     again.take_lines();
     again.take_replies();
-    assert_eq!(again.lab().digest(), seat.workbench.lab().digest());
+    assert!(Outcome::of(again.lab()) == Outcome::of(seat.workbench.lab()));
     assert_eq!(again.terminal("node1"), seat.workbench.terminal("node1"));
-    let saved = snapshot::save(&seat.workbench).unwrap();
-    assert!(snapshot::load(&saved).unwrap() == seat.workbench);
-    for cut in [0, 1, saved.len() / 2, saved.len() - 1] {
-        assert!(snapshot::load(&saved[..cut]).is_err(), "{cut} bytes are no desk");
-    }
 }
 
-/// A workbench saved in the middle of its work is the same afterwards, and goes on alike.
 #[test]
-fn a_saved_workbench_goes_on() {
+fn a_copy_made_while_a_command_runs_continues_like_the_original() {
     let moments = [
         "docker run -d alpine sleep 3",
         "docker run alpine sh -c 'for i in 1 2 3 4; do echo $i; sleep 1; done'",
@@ -507,12 +497,11 @@ fn a_saved_workbench_goes_on() {
     for line in moments {
         seat.text("node1", &format!("{line}\n"));
         seat.wait(2_500_000);
-        let mut saved = snapshot::load(&snapshot::save(&seat.workbench).unwrap()).unwrap();
-        assert!(saved == seat.workbench, "another desk after {line}");
-        for workbench in [&mut seat.workbench, &mut saved] {
-            workbench.advance(60_000_000);
-        }
-        assert!(saved == seat.workbench, "another course after {line}");
+        let mut copy = seat.workbench.clone();
+        seat.workbench.advance(60_000_000);
+        assert!(copy != seat.workbench, "the copy moved with the original after {line}");
+        copy.advance(60_000_000);
+        assert!(copy == seat.workbench, "the copy diverged after {line}");
     }
 }
 
@@ -547,16 +536,13 @@ fn chance_follows_the_seed_unless_the_lab_is_one_of_old_work() {
 }
 
 #[test]
-fn the_deepest_and_the_longest_lines_can_be_saved() {
+fn the_deepest_and_the_longest_lines_can_be_copied() {
     let mut seat = Seat::new(&["node1"]);
     let deep = format!("f() {{ echo {}a{}; }}; f", "\"$(echo ".repeat(62), ")\"".repeat(62));
     assert_eq!(seat.line("node1", &deep).trim(), "a");
     seat.line("node1", "eval \"g() { $(printf 'true && %.0s' {1..9999}) true; }\"");
     assert_eq!(seat.last().exit, 0);
-    assert!(
-        snapshot::load(&snapshot::save(&seat.workbench).unwrap()).unwrap()
-            == seat.workbench.clone()
-    );
+    assert!(seat.workbench.clone() == seat.workbench);
 }
 
 #[test]

@@ -6,10 +6,13 @@
 //!
 //! **Invariant:** nothing here depends on where it runs.
 
+use std::fmt::Debug;
+
 use api::{SECOND_US, Timestamp};
 use lab::{Fault, Lab, LabConfig, Machine};
 use terminal::{Workbench, WorkbenchInput};
 
+use crate::outcome::Outcome;
 use crate::selftest;
 
 /// What is done, in order.
@@ -107,7 +110,7 @@ fn play(workbench: &mut Workbench, act: &Act) -> Checkpoint {
         act: name,
         exits: finished.iter().map(|command| command.exit).collect(),
         printed: finished.iter().map(|command| command.screen.as_str()).collect(),
-        digest: sim::digest(workbench),
+        digest: digest(workbench),
     }
 }
 
@@ -122,7 +125,12 @@ fn failover_digest(seed: u64) -> u64 {
     pass(&mut lab, 60);
     let _ = lab.fault(&Fault::PowerOn("node1".into()));
     pass(&mut lab, 30);
-    lab.digest()
+    digest(&Outcome::of(&lab))
+}
+
+/// Every type of the model has `Debug`, which prints the same on each platform and omits caches.
+fn digest(state: &impl Debug) -> u64 {
+    support::fnv(format!("{state:?}").as_bytes())
 }
 
 #[cfg(test)]
@@ -140,6 +148,7 @@ mod tests {
                 assert!(well, "{checkpoint:?}");
             }
         }
+        assert!(checkpoints.array_windows().all(|[one, next]| one.digest != next.digest));
         let last = &checkpoints.last().unwrap().printed;
         assert!(last.contains("Leader") && last.contains("web.8"), "{last}");
     }

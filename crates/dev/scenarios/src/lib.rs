@@ -4,9 +4,8 @@
 pub mod audit;
 pub mod bench;
 pub mod cases;
-support::if_snapshot! {
-    pub mod history;
-}
+pub mod history;
+pub mod outcome;
 pub mod seeded;
 pub mod selftest;
 pub mod workload;

@@ -125,15 +125,6 @@ impl Lab {
         }
     }
 
-    support::if_snapshot! {
-        /// After a load: all of the view but its revision and what is only remembered.
-        pub(crate) fn restore_view(&mut self) {
-            let revision = self.view.revision;
-            self.refresh_view();
-            self.view.revision = revision;
-        }
-    }
-
     /// Whether the view is what the world looks like now: for tests of the model.
     #[must_use]
     pub fn view_is_current(&self) -> bool {

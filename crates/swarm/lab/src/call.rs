@@ -5,14 +5,13 @@ use api::{ContainerId, ServiceId, TaskId};
 use node::Machine;
 use serde::{Deserialize, Serialize};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A web request that was made with [`crate::Lab::request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct RequestId(pub u64);
 
 /// The sender of a web request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Origin {
     /// The person's own computer, outside the lab's machines.
     Outside,
@@ -21,7 +20,7 @@ pub enum Origin {
 }
 
 /// How a web request ended.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HttpOutcome {
     /// An answer came.
     Ok {
@@ -52,7 +51,7 @@ pub enum HttpOutcome {
 }
 
 /// One station of a web request, by its ids. A [`RequestTrace`] tells much more.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Hop {
     /// Where it came from.
     From(Origin),
@@ -91,7 +90,7 @@ pub enum Hop {
 }
 
 /// The end of a web request.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HttpReply {
     /// How it ended.
     pub outcome: HttpOutcome,

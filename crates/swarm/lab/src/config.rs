@@ -2,7 +2,6 @@
 
 use api::{Legacy, Quirk, Release};
 use node::{Machine, MachineConfig, Node};
-use support::snapshot::{Load, Save};
 
 /// Most machines in a person's lab, also where a link, a file or an address asks for more.
 pub const MAX_MACHINES: u32 = 50;
@@ -19,23 +18,19 @@ pub fn machine_names(managers: u32, machines: u32) -> Vec<String> {
 }
 
 /// A lab to set up.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LabConfig {
     /// Everything drawn at random follows from it.
     pub seed: u64,
     /// The machines, all on, with a running daemon, in no swarm.
     pub machines: Vec<MachineConfig>,
     /// The Docker on all machines.
-    #[serde(default)]
     pub release: Release,
     /// What earlier releases did differently, if their saved work is replayed here.
-    #[serde(default)]
     pub legacy: Legacy,
     /// Machines know each other by address alone, as those of the recordings did.
-    #[serde(default)]
     pub nameless: bool,
     /// Terminals offer stand-ins for unknown images, as those of a free lab do.
-    #[serde(default)]
     pub offers_stand_ins: bool,
 }
 

@@ -3,10 +3,9 @@
 use crate::{Fault, Machine};
 use node::Note;
 use std::fmt;
-use support::snapshot::{Load, Save};
 
 /// One line of the trace.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct TraceLine {
     /// The machine that decided.
     pub machine: Option<Machine>,
@@ -15,7 +14,7 @@ pub struct TraceLine {
 }
 
 /// What happened.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum TraceEvent {
     /// A node decided or did something.
     Node(Note),

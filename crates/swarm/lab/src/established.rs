@@ -5,10 +5,9 @@
 
 use crate::{Lab, Machine};
 use node::Node;
-use support::snapshot::{Load, Save};
 
 /// The purpose of a long-lived connection.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Purpose {
     /// A worker's session with a manager.
     Session,
@@ -19,7 +18,7 @@ pub(crate) enum Purpose {
 }
 
 /// A connection that the firewall of `to` lets through, whatever its rules say.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Established {
     pub(crate) from: Machine,
     pub(crate) to: Machine,

@@ -6,10 +6,9 @@ use engine::FetchReply;
 use node::Timer;
 use node::wire::{Broken, Wire};
 use os::NetAnswer;
-use support::snapshot::{Load, Save};
 
 /// Something due at an instant.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Event {
     /// A message arrives.
     Wire { from: Machine, to: Machine, sent: Timestamp, wire: Wire },

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
-use support::snapshot::{Load, Save};
 
 /// Something done to the machines from outside. Machines by host name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,7 +56,7 @@ pub enum Fault {
 }
 
 /// Why a fault could not be done.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FaultError {
     /// No machine of that name.
     NoSuchMachine(String),

@@ -17,7 +17,6 @@ use node::{Node, SwarmNode};
 use os::FileTree;
 use sim::{Net, Queue, Streams, Ticket, Time, Trace};
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// The [`support::effort`] of one event.
@@ -27,8 +26,7 @@ const EVENT_EFFORT: u64 = 3;
 const TRACE_LINES: u32 = 4_000;
 
 /// The world. See the crate's page.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(remote = "Self")]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Lab {
     pub(crate) config: LabConfig,
     pub(crate) now: Timestamp,
@@ -65,22 +63,17 @@ pub struct Lab {
     pub(crate) next: u64,
     pub(crate) answers: Vec<(CallId, Answer)>,
     pub(crate) replies: Vec<(RequestId, HttpReply)>,
-    /// The view follows from the other fields: a save holds only its revision.
-    #[serde(with = "crate::snapshot::revision")]
     pub(crate) view: View,
     /// What was seen of the swarm while one of its managers ran; only while none does. It stays
     /// on the map until there is something newer.
     pub(crate) last_swarm: Option<Rc<SwarmView>>,
     /// Every address of every machine.
-    #[serde(skip)]
     by_address: Derived<BTreeMap<String, Machine>>,
-    #[serde(skip)]
     pub(crate) looked: Derived<Looked>,
     pub(crate) trace: Rc<Trace<TraceLine>>,
     /// How long a daemon takes for its start, microseconds, if that is not drawn.
     pub(crate) daemon_start_us: Option<u64>,
     /// States of nodes that files stand for, by the number in them.
-    #[serde(with = "support::entries")]
     pub(crate) swarm_states: BTreeMap<u64, Rc<SwarmNode>>,
 }
 
@@ -209,7 +202,7 @@ impl Lab {
         self.by_address.get(ip).copied()
     }
 
-    pub(crate) fn index_addresses(&mut self) {
+    fn index_addresses(&mut self) {
         for (machine, config) in (0..).map(Machine).zip(&self.config.machines) {
             let more = config.extra_ips.iter().map(|(_, ip)| ip);
             for ip in std::iter::once(&config.ip).chain(more) {

@@ -13,9 +13,7 @@
 //! does, so it comes late.
 //!
 //! The view is kept up to date piece by piece (`build_view.rs`). Whatever `machine_view` reads
-//! there, `shows` must compare, or it goes stale. A save holds only the view's revision, and what
-//! was last seen of a swarm whose managers are all down. A load makes the rest, and the fuzzer
-//! compares.
+//! there, `shows` must compare, or it goes stale. The fuzzer compares the view with a fresh one.
 //!
 //! **Invariant:** a machine changes only by its own methods, which get a [`node::NodeContext`].
 
@@ -47,9 +45,6 @@ mod registries;
 mod request;
 pub mod request_trace;
 mod settling;
-support::if_snapshot! {
-    mod snapshot;
-}
 mod steer;
 mod step;
 mod swarms;

@@ -5,10 +5,9 @@
 
 use api::Protocol;
 use os::net::Range;
-use support::snapshot::{Load, Save};
 
 /// The state of a machine's `ufw`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ufw {
     /// It was enabled.
     pub is_active: bool,
@@ -19,7 +18,7 @@ pub struct Ufw {
 }
 
 /// A rule for what comes in.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UfwRule {
     /// What it does.
     pub action: UfwAction,
@@ -36,7 +35,7 @@ pub struct UfwRule {
 }
 
 /// What a rule does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UfwAction {
     /// Lets it in.
     Allow,
@@ -49,7 +48,7 @@ pub enum UfwAction {
 }
 
 /// What a firewall does with the first packet of a connection.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Verdict {
     /// It passes.
     Accept,

@@ -7,10 +7,9 @@ use crate::scheduler::Scheduler;
 use crate::store::Draft;
 use api::{Platform, Service, TaskState};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// An image that no node could pull until now.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct LateImage {
     name: String,
     resolved: String,

@@ -29,10 +29,9 @@ use api::{
 };
 use sim::Streams;
 use std::collections::{BTreeSet, VecDeque};
-use support::snapshot::{Load, Save};
 
 /// How the first leader sets the swarm up (`docker swarm init`).
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Bootstrap {
     /// The cluster as declared.
     pub spec: ClusterSpec,
@@ -50,7 +49,7 @@ pub struct Bootstrap {
 pub(crate) const MAX_CHANGES: usize = 200;
 
 /// One transaction for raft: one entry, at most 200 changes.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Proposal {
     /// Names it in [`Leader::on_commit`].
     pub id: u64,
@@ -61,7 +60,7 @@ pub struct Proposal {
 }
 
 /// Which parts of the leader run: all, but in tests of one alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parts {
     pub loops: Enabled,
     pub allocator: bool,
@@ -79,7 +78,7 @@ impl Parts {
 }
 
 /// An answer that waits for its changes to be committed.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Waiting {
     Control(u64, Box<ControlResponse>),
     Join(u64, JoinResponse),
@@ -87,7 +86,7 @@ enum Waiting {
 }
 
 /// A user's, a joiner's or an agent's write that waits for its round.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Write {
     Control(u64, Box<ControlRequest>),
     Join(u64, JoinRequest),
@@ -96,7 +95,7 @@ enum Write {
 }
 
 /// Everything that exists only while this manager leads.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Leader {
     me: NodeId,
     parts: Parts,

@@ -16,10 +16,9 @@ use api::dispatch::{LogLine, ToAgent};
 use api::{ApiError, Code, LogOptions, NodeId, ServiceId, Task, TaskId, TaskState};
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 
 /// Subscriptions and lines on their way.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct LogBroker {
     next: u64,
     open: LiteMap<u64, Subscription>,
@@ -29,7 +28,7 @@ pub(crate) struct LogBroker {
 /// Lines of a subscription and, with the last ones, how it ended.
 pub(crate) type Published = (u64, Vec<LogLine>, Option<Result<(), ApiError>>);
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Subscription {
     services: BTreeSet<ServiceId>,
     tasks: BTreeSet<TaskId>,

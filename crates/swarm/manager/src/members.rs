@@ -1,10 +1,9 @@
 //! The members of raft as the leader knows them, and which of them answer.
 
 use api::{NodeId, Timestamp};
-use support::snapshot::{Load, Save};
 
 /// A member of raft as the leader sees it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
     /// Its id in raft.
     pub raft_id: u64,
@@ -19,7 +18,7 @@ pub struct Member {
 }
 
 /// All members of raft.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Members {
     /// The own id in raft.
     pub me: u64,
@@ -67,7 +66,7 @@ impl Members {
 }
 
 /// A request of the leader to raft.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RaftRequest {
     /// Take a node in; whoever does it answers the joiner's call.
     AddMember {

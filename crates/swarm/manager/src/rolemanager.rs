@@ -17,13 +17,12 @@ use crate::store::{Draft, StoreEvent};
 use crate::{CANNOT_REMOVE, Members, RaftRequest, Store, Trace};
 use api::{NodeId, NodeRole, Object, Timestamp};
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// Pause between two attempts.
 const RECONCILE_US: u64 = 5_000_000;
 
 /// Changes of role that wait.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct RoleManager {
     pending: BTreeSet<NodeId>,
     /// Those that changed: they are not left waiting for the next attempt.

@@ -6,10 +6,9 @@ use api::{
 };
 use std::fmt;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Which loop decided.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Source {
     Leader,
     ControlApi,
@@ -55,7 +54,7 @@ impl Source {
 }
 
 /// An object for which the allocator found nothing free.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unallocated {
     /// The pools have no subnet left for a network.
     Network(NetworkId),
@@ -71,14 +70,14 @@ pub enum Unallocated {
 
 /// A task as tables show it: `web.1`, `web.<node>` for global ones. A scheduler that places
 /// thousands has no time to write them all out: it is done for who reads them.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct TaskLabel {
     service: Rc<Annotations>,
     of: Which,
 }
 
 /// Which task of a service.
-#[derive(Clone, Copy, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Which {
     Slot(u64),
     Node(NodeId),
@@ -114,7 +113,7 @@ impl fmt::Display for TaskLabel {
 }
 
 /// One decision.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Trace {
     /// This manager leads now.
     Elected { node: NodeId },
@@ -185,7 +184,7 @@ pub enum Trace {
 }
 
 /// Why a task is not replaced.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoRestart {
     /// The condition is `none`.
     ConditionNone,

@@ -3,10 +3,9 @@
 use crate::daemon::SwarmCall;
 use crate::{CallId, Machine};
 use api::ControlRequest;
-use support::snapshot::{Load, Save};
 
 /// The part of the daemon that works on an open request of a client.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Call {
     /// The engine answers it without the swarm.
     Engine,
@@ -17,7 +16,7 @@ pub(crate) enum Call {
 }
 
 /// A question to another daemon (or to the leader on the same one).
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Question {
     pub(crate) about: About,
     /// The machine that is being asked.
@@ -25,7 +24,7 @@ pub(crate) struct Question {
 }
 
 /// The purpose of a question.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum About {
     /// It takes a client's request to the leader.
     Control(CallId, Box<ControlRequest>),

@@ -1,10 +1,9 @@
 //! How a machine is set up.
 
 use serde::{Deserialize, Serialize};
-use support::snapshot::{Load, Save};
 
 /// One machine to set up.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MachineConfig {
     /// Host name.
     pub name: String,
@@ -13,7 +12,6 @@ pub struct MachineConfig {
     /// Further interfaces: (`eth1`, `172.18.0.13`); not routed between machines.
     pub extra_ips: Vec<(String, String)>,
     /// What its tasks can reserve.
-    #[serde(default)]
     pub hardware: Hardware,
 }
 

@@ -8,7 +8,6 @@ use engine::registry::Question;
 use os::{HttpOutcome, NetRequest};
 use serde::{Deserialize, Serialize};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A machine of the world, by its number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -20,11 +19,11 @@ impl Machine {
 }
 
 /// The number of a client's request to a daemon.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct CallId(pub u64);
 
 /// Answers to a [`CallId`]: any number of items, then exactly one of the other two.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
     /// A piece of a stream.
     Item(Item),

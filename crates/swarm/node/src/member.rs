@@ -20,7 +20,6 @@ use raft::{Body, ConfChange, Payload};
 use serde::{Deserialize, Serialize};
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// The length of one tick of raft.
 pub(crate) const TICK_US: u64 = 1_000_000;
@@ -383,7 +382,7 @@ pub(crate) enum Asked {
 }
 
 /// Somebody whose call the leader works on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Caller {
     pub(crate) machine: Machine,
     pub(crate) asked: Asked,

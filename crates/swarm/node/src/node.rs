@@ -12,7 +12,6 @@ use litemap::LiteMap;
 use os::{FileTree, HttpRequest, NetAnswer};
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// The most rounds that [`Node::drain`] may take at one instant; more are a bug.
 const MAX_ROUNDS: u32 = 10_000;
@@ -20,7 +19,7 @@ const MAX_ROUNDS: u32 = 10_000;
 const STOPPING_US: u64 = 100_000;
 
 /// One machine with its daemon.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Node {
     pub(crate) machine: Machine,
     pub(crate) config: MachineConfig,

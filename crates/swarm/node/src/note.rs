@@ -2,10 +2,9 @@
 
 use api::{ApiError, NodeRole, Timestamp};
 use std::fmt;
-use support::snapshot::{Load, Save};
 
 /// One decision or deed.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Note {
     /// A loop of the leader decided.
     Manager(manager::Trace),

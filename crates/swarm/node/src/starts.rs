@@ -1,13 +1,12 @@
 //! The starts of a daemon that failed, as systemd remembers them.
 
 use api::Timestamp;
-use support::snapshot::{Load, Save};
 
 /// So many failures are kept.
 const MAX: usize = 50;
 
 /// A start is known by the instant at which it was asked for.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Starts {
     pub(crate) last: Timestamp,
     failed: Vec<(Timestamp, String)>,

@@ -9,10 +9,9 @@ use engine::Agent;
 use litemap::LiteMap;
 use manager::{Leader, Member, Members, Store};
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// A machine's part in a swarm.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct SwarmNode {
     /// Its address as others reach it, with port.
     pub addr: String,
@@ -50,7 +49,7 @@ pub struct SwarmNode {
 }
 
 /// An unlock whose node is not ready yet.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Unlocking {
     pub(crate) call: CallId,
     /// The requests that wait for its end.
@@ -58,7 +57,7 @@ pub(crate) struct Unlocking {
 }
 
 /// Why a node stays stopped until its daemon starts again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stopped {
     /// `--force-new-cluster` stopped it, and was then refused.
     ByInit,
@@ -69,7 +68,7 @@ pub(crate) enum Stopped {
 }
 
 /// How a machine is coming into a swarm.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Entering {
     /// The client's call, while the client waits.
     pub(crate) call: Option<CallId>,
@@ -83,7 +82,7 @@ pub(crate) struct Entering {
 }
 
 /// The manager part of a node.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Manager {
     /// Its member of raft; absent before the node was let in, and while it is locked.
     pub raft: Option<Raft>,
@@ -123,7 +122,7 @@ pub struct Manager {
 }
 
 /// A manager's connection to another member.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Peer {
     /// The address at which it was last reached, kept so that a removed member can still be told.
     pub addr: String,
@@ -141,7 +140,7 @@ pub struct Peer {
 }
 
 /// One change of membership under way.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ConfWork {
     pub(crate) change: raft::ConfChange,
     /// The call to answer when the change is in force.

@@ -3,10 +3,9 @@
 use crate::Machine;
 use crate::wire::Rpc;
 use api::Timestamp;
-use support::snapshot::{Load, Save};
 
 /// A timer of a node, named by what is to be done when it rings.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Timer {
     /// Raft's clock ticks.
     Tick,
@@ -25,7 +24,7 @@ pub enum Timer {
 }
 
 /// A timer of joining, leaving, certificates or raft's connections.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SwarmStep {
     /// Ask (again) for a certificate.
     Certificate,

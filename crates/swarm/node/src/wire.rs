@@ -13,10 +13,9 @@ use api::{
 use engine::EndpointRecord;
 use manager::Store;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// One entry of the replicated log: a transaction of the leader.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Command {
     /// The leader's number for it.
     pub proposal: u64,
@@ -34,11 +33,11 @@ pub type Raft = raft::Raft<Command, Store>;
 pub type RaftMessage = raft::Message<Command, Store>;
 
 /// Names an outstanding question of one machine to another.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rpc(pub u64);
 
 /// Why a question got no answer from the machine that was asked.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
     /// Nobody listens there.
     Refused,
@@ -49,7 +48,7 @@ pub enum Broken {
 }
 
 /// A message from one machine's daemon to another's.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Wire {
     /// A message between members of raft. `node` is the sender's node, by its certificate. With
     /// `answer` the sender asks for a receipt.

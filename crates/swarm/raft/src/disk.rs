@@ -3,12 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
 
-use support::snapshot::{Load, Save};
 
 use crate::{Entry, Id, Index, Log, Payload, Term};
 
 /// A change of membership; one is in force before the next may be proposed.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConfChange {
     /// Lets a member in.
     Add {
@@ -32,7 +31,7 @@ pub enum ConfChange {
 }
 
 /// The members, and those that may never come back.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Membership {
     /// Address of each member.
     pub members: BTreeMap<Id, String>,
@@ -71,7 +70,7 @@ impl Membership {
 }
 
 /// The state of the application at an index, in place of the log up to there.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Snapshot<S> {
     /// The last entry it contains.
     pub index: Index,
@@ -85,11 +84,7 @@ pub struct Snapshot<S> {
 
 /// The part of a member that survives a power cut. Every change is on it before [`crate::Effects`]
 /// speak of it.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Disk<C, S> {
     /// The member that owns this disk.
     pub id: Id,

@@ -2,16 +2,11 @@
 
 use support::Rc;
 
-use support::snapshot::{Load, Save};
 
 use crate::{Entry, Id, Message, Snapshot};
 
 /// A member's wishes, each list in order. The disk is written already.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Effects<C, S> {
     /// Replaces the application's whole state, before `committed` is applied.
     pub snapshot: Option<Rc<Snapshot<S>>>,
@@ -46,7 +41,7 @@ impl<C, S> Default for Effects<C, S> {
 }
 
 /// Why a proposal was not taken; nothing has been written.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dropped {
     /// This member does not lead.
     NotLeader {
@@ -66,7 +61,7 @@ pub enum Dropped {
 }
 
 /// Why a message was not processed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refused {
     /// The sender was removed and must be told so: it stops when it hears it.
     SenderRemoved,

@@ -7,18 +7,13 @@
 use std::collections::VecDeque;
 use support::Rc;
 
-use support::snapshot::{Load, Save};
 
 use crate::{ConfChange, Index, Term};
 
 const CHUNK: Index = 128;
 
 /// One entry of the log.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Entry<C> {
     /// Term of the leader that made it.
     pub term: Term,
@@ -29,11 +24,7 @@ pub struct Entry<C> {
 }
 
 /// The content of an entry.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Payload<C> {
     /// Nothing: a new leader's first entry.
     Empty,
@@ -44,11 +35,7 @@ pub enum Payload<C> {
 }
 
 /// The entries after a point up to which they have been compacted away.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Log<C> {
     base: Index,
     base_term: Term,

@@ -2,16 +2,11 @@
 
 use support::Rc;
 
-use support::snapshot::{Load, Save};
 
 use crate::{Entry, Index, Snapshot, Term};
 
 /// One message. Sender and receiver are on the envelope, which the network owns.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Message<C, S> {
     /// The sender's term (of a vote granted: the term it is for).
     pub term: Term,
@@ -20,11 +15,7 @@ pub struct Message<C, S> {
 }
 
 /// The content of a message. Names are etcd's, spelt whole.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Body<C, S> {
     /// The leader's entries after `index`.
     Append {
@@ -72,7 +63,7 @@ pub enum Body<C, S> {
 }
 
 /// Where a follower that rejects an append suggests to go on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reject {
     /// The last index that may match.
     pub hint: Index,

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use support::Rc;
 
-use support::snapshot::{Load, Save};
 
 use crate::quorum::{VoteResult, vote_result};
 use crate::{
@@ -16,7 +15,7 @@ use crate::{
 pub type Draw<'a> = dyn FnMut(u32) -> u32 + 'a;
 
 /// SwarmKit's settings; [`Config::default`] has their values.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Config {
     /// Ticks without a leader before a follower campaigns: this many, and up to as many
     /// less one on top, drawn at random. Also the length of the leader's lease and of a
@@ -48,7 +47,7 @@ impl Default for Config {
 }
 
 /// A member's role in the current term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     /// Follows a leader, or waits for one.
     Follower,
@@ -59,11 +58,7 @@ pub enum Role {
 }
 
 /// One member of a raft group. `C` is a command, `S` the application's state in snapshots.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
-#[serde(bound(
-    serialize = "C: serde::Serialize + 'static, S: serde::Serialize + 'static",
-    deserialize = "C: serde::Deserialize<'de> + 'static, S: serde::Deserialize<'de> + 'static"
-))]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Raft<C, S> {
     pub(crate) config: Config,
     pub(crate) disk: Disk<C, S>,

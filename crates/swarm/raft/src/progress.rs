@@ -2,12 +2,11 @@
 
 use std::collections::VecDeque;
 
-use support::snapshot::{Load, Save};
 
 use crate::Index;
 
 /// How entries are sent to a member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProgressState {
     /// One message at a time, until an answer shows where the logs meet.
     Probe,
@@ -18,7 +17,7 @@ pub enum ProgressState {
 }
 
 /// The leader's belief about one member's log.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Progress {
     /// Last index known to be in its log.
     pub matched: Index,

@@ -22,7 +22,7 @@ use support::{draw, seeds};
 use test_support::dice::Dice;
 
 /// The application: a chain over everything applied, so equal digests mean equal histories.
-#[derive(Clone, Copy, Debug, Default, PartialEq, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct App {
     index: Index,
     digest: u64,
@@ -127,7 +127,7 @@ impl FaultyCluster {
         }
         for entry in effects.committed {
             assert_eq!(entry.index, machine.app.index + 1, "entries come without a gap");
-            let text = serde_json::to_string(&entry.payload).unwrap();
+            let text = format!("{:?}", entry.payload);
             let mut digest = machine.app.digest;
             text.bytes().for_each(|byte| {
                 digest = (digest ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
@@ -225,9 +225,7 @@ impl FaultyCluster {
     fn crash(&mut self, id: Id) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
         if let Some(raft) = machine.raft.take() {
-            // a save and a load are part of the deal
-            let text = serde_json::to_string(&raft.into_disk()).unwrap();
-            machine.disk = Some(serde_json::from_str(&text).unwrap());
+            machine.disk = Some(raft.into_disk());
             machine.app = App::default();
             self.counts.crashes += 1;
         }
@@ -346,10 +344,6 @@ impl FaultyCluster {
                     && let Some(raft) = machine.raft.as_mut()
                 {
                     raft.compact(machine.app.index, machine.app);
-                    let text = serde_json::to_string(raft).unwrap();
-                    let loaded: Node = serde_json::from_str(&text).unwrap();
-                    assert_eq!(loaded, *raft, "a member is plain data");
-                    *raft = loaded;
                 }
             }
         }

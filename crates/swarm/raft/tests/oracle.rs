@@ -137,16 +137,40 @@ fn conf_state(membership: &Membership) -> eraftpb::ConfState {
 
 fn their_snapshot(ours: &Snapshot<u64>) -> eraftpb::Snapshot {
     let mut theirs = eraftpb::Snapshot::default();
-    theirs.set_data(serde_json::to_vec(ours).unwrap().into());
+    let Membership { members, removed } = &ours.membership;
+    theirs.set_data(serde_json::to_vec(&(members, removed, ours.state)).unwrap().into());
     theirs.mut_metadata().index = ours.index;
     theirs.mut_metadata().term = ours.term;
     theirs.mut_metadata().set_conf_state(conf_state(&ours.membership));
     theirs
 }
 
+fn our_snapshot(theirs: &eraftpb::Snapshot) -> Snapshot<u64> {
+    let (members, removed, state) = serde_json::from_slice(&theirs.data).unwrap();
+    let (index, term) = (theirs.get_metadata().index, theirs.get_metadata().term);
+    Snapshot { index, term, membership: Membership { members, removed }, state }
+}
+
+fn their_context(ours: &ConfChange) -> Vec<u8> {
+    let parts = match ours {
+        ConfChange::Add { id, context } => ("add", id, context.as_str()),
+        ConfChange::Remove { id } => ("remove", id, ""),
+        ConfChange::UpdateAddr { id, context } => ("update", id, context.as_str()),
+    };
+    serde_json::to_vec(&parts).unwrap()
+}
+
+fn our_change(their_context: &[u8]) -> ConfChange {
+    match serde_json::from_slice(their_context).unwrap() {
+        ("add", id, context) => ConfChange::Add { id, context },
+        ("remove", id, _) => ConfChange::Remove { id },
+        (_, id, context) => ConfChange::UpdateAddr { id, context },
+    }
+}
+
 fn our_entry(theirs: &eraftpb::Entry) -> Entry<u64> {
     let payload = if theirs.get_entry_type() == eraftpb::EntryType::EntryConfChange {
-        Payload::Conf(serde_json::from_slice(&theirs.context).unwrap())
+        Payload::Conf(our_change(&theirs.context))
     } else if theirs.data.is_empty() {
         Payload::Empty
     } else {
@@ -171,10 +195,7 @@ fn our_letter(theirs: &eraftpb::Message) -> Letter {
         T::MsgHeartbeatResponse => Body::HeartbeatResponse,
         T::MsgRequestVote => Body::Vote { index, log_term, transfer: !theirs.context.is_empty() },
         T::MsgRequestVoteResponse => Body::VoteResponse { granted: !theirs.reject },
-        T::MsgSnapshot => {
-            let data = &theirs.get_snapshot().data;
-            Body::Snapshot(Rc::new(serde_json::from_slice(data).unwrap()))
-        }
+        T::MsgSnapshot => Body::Snapshot(Rc::new(our_snapshot(theirs.get_snapshot()))),
         T::MsgTimeoutNow => Body::TimeoutNow,
         other => panic!("{other:?} is not in use"),
     };
@@ -195,7 +216,7 @@ struct Twin {
 }
 
 fn chain(app: u64, entry: &Entry<u64>) -> u64 {
-    let text = serde_json::to_string(entry).unwrap();
+    let text = format!("{entry:?}");
     text.bytes().fold(app, |app, byte| (app ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
@@ -246,7 +267,7 @@ impl Twin {
             sent.extend(ready.take_messages());
             if !ready.snapshot().is_empty() {
                 let snapshot = ready.snapshot().clone();
-                let held: Snapshot<u64> = serde_json::from_slice(&snapshot.data).unwrap();
+                let held = our_snapshot(&snapshot);
                 self.store.0.borrow_mut().restore(snapshot);
                 (self.their_app, self.their_membership) = (held.state, held.membership);
             }
@@ -554,7 +575,7 @@ impl Lockstep {
         if twin.ours.propose_conf_change(change.clone()).is_err() {
             return;
         }
-        let context = serde_json::to_vec(&change).unwrap();
+        let context = their_context(&change);
         twin.theirs.propose_conf_change(context, their_change(&change)).unwrap();
         self.counts.conf_changes += 1;
         self.after(id, None);

@@ -5,7 +5,6 @@ use super::small::Small;
 use super::{App, Kind, StartContext, data, distribution, lang, packages, shell, web};
 use os::files::{Dir, Entry, FileTree, Node, Stat, absolute};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Folders of programs. Distributions differ in which one holds what, so each stands for all.
 const FOLDERS: [&str; 5] = ["/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
@@ -17,7 +16,7 @@ const INTERPRETERS: u32 = 4;
 const HEAD: usize = 64 * 1024;
 
 /// Why a program could not be started (runc's words).
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LaunchError {
     /// `exec: "x": executable file not found in $PATH`
     NotFound(String),

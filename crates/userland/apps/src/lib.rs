@@ -63,7 +63,6 @@ use profile::gate::Gate;
 use program::{Cx, Program};
 use routing::Routing;
 use sh::Facts;
-use support::snapshot::{Load, Save};
 use support::{Fnv, Rc};
 
 /// Processes of a container that are shells and servers: a script that calls itself, or a fork
@@ -80,7 +79,7 @@ pub fn install(software: &str, version: &str, tree: &mut FileTree) -> bool {
 }
 
 /// Surroundings of a program when it starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StartContext {
     /// Environment variables in the order `env` prints them.
     pub env: Vec<(String, String)>,
@@ -112,7 +111,7 @@ impl StartContext {
 }
 
 /// The input with which a program goes on.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Input {
     /// The first resumption.
     Start,
@@ -139,7 +138,7 @@ pub enum Input {
 }
 
 /// A program's wish.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Step {
     /// Bytes for standard output.
     Out(Vec<u8>),
@@ -169,7 +168,7 @@ pub enum Step {
 }
 
 /// The effect of a signal on a program.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reaction {
     /// Nothing.
     Ignores,
@@ -205,7 +204,7 @@ pub struct Wanted<'a> {
 }
 
 /// A running program.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct App {
     kind: Kind,
     place: StartContext,
@@ -216,7 +215,7 @@ pub struct App {
 }
 
 /// The families are shared, so that a copy of a lab does not copy what a server holds in memory.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Kind {
     Small(small::Small),
     Shell(Box<shell::Run>),

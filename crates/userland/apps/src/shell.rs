@@ -13,7 +13,6 @@ use api::Timestamp;
 use litemap::LiteMap;
 use os::FileTree;
 use sh::Ticket;
-use support::snapshot::{Load, Save};
 
 /// Tools that an image has only with a file of their name, or by its [`sh::Base`].
 const OPTIONAL: &[&str] = &[
@@ -84,7 +83,7 @@ fn dash_has_pipefail(files: &FileTree) -> bool {
 }
 
 /// A running shell with its children.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Run {
     shell: sh::Shell,
     /// The file of `sh FILE`, if it cannot be read.
@@ -101,7 +100,7 @@ pub(super) struct Run {
 }
 
 /// The owner of a timer or question.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Who {
     /// The shell's own, by its ticket.
     Own(Ticket),

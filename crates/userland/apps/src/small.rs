@@ -3,7 +3,6 @@
 use super::program::{Cx, Program};
 use super::{Input, Step};
 use os::{FileAnswer, FileAsk, signal};
-use support::snapshot::{Load, Save};
 
 /// How long `app-flask-teste:bad` lived in the recordings, in microseconds.
 const FAILS_AFTER_US: u64 = 500_000;
@@ -11,7 +10,7 @@ const FAILS_AFTER_US: u64 = 500_000;
 /// Arguments that entry scripts take for their server's, beside options.
 const SERVER_FILES: [&str; 4] = [".conf", ".yml", ".yaml", ".js"];
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Small {
     /// Runs its arguments. Options alone are those of the command that it holds, if any.
     Entry(String),

@@ -4,13 +4,12 @@
 //! request reaches the same container, without a look-up and without a turn of any balancer.
 
 use api::{ContainerId, TaskId, Timestamp};
-use support::snapshot::{Load, Save};
 
 /// A proxy meets new addresses for as long as it runs.
 const MAX_IN_POOL: usize = 16;
 
 /// What a server does with a connection that is idle.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum KeepAlive {
     /// It leaves the connection open.
     #[default]
@@ -22,7 +21,7 @@ pub enum KeepAlive {
 }
 
 /// An open connection, as its client holds it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Connection {
     /// The host as the client named it.
     pub host: String,
@@ -55,7 +54,7 @@ impl Connection {
 }
 
 /// A client's idle connections: the latest one to each host and port.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pool {
     idle: Vec<Connection>,
 }

@@ -28,7 +28,6 @@ pub use room::{Dir, MAX, Weight};
 use api::{Complaint, Timestamp};
 use serde::{Deserialize, Serialize};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,7 +54,7 @@ pub struct Entry {
 }
 
 /// The answer of `stat`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stat {
     /// A directory.
     pub dir: bool,

@@ -6,7 +6,6 @@
 use crate::connection::{Connection, KeepAlive};
 use crate::tls::{Certificate, Hello};
 use std::net::Ipv4Addr;
-use support::snapshot::{Load, Save};
 
 /// The one address of IPv6 that the lab has: a container's own loopback, as a URL writes it.
 pub const LOOPBACK_V6: &str = "[::1]";
@@ -15,7 +14,7 @@ pub const LOOPBACK_V6: &str = "[::1]";
 pub const NO_ROUTE_US: u64 = 3_060_000;
 
 /// A question to the network, asked by a program.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NetRequest {
     /// Which addresses has this name? (`nslookup`, `getent`, and before every connection.)
     Dns {
@@ -94,7 +93,7 @@ impl NetRequest {
 }
 
 /// The outcome of a [`NetRequest`].
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NetAnswer {
     /// Addresses, in the order the resolver gave them, and the server asked.
     Addresses {
@@ -156,7 +155,7 @@ pub enum NetAnswer {
 }
 
 /// HTTP headers in the order in which they are sent.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Headers(pub Vec<(String, String)>);
 
 impl Headers {
@@ -182,7 +181,7 @@ impl Headers {
 }
 
 /// Addresses of IPv4 that begin alike: `10.0.0.0/8`, or a single one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Range {
     first: u32,
     mask: u32,
@@ -207,7 +206,7 @@ impl Range {
 }
 
 /// One HTTP request as it reaches a container.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HttpRequest {
     /// `GET`, `HEAD`, …
     pub method: String,
@@ -276,7 +275,7 @@ impl HttpRequest {
 }
 
 /// An application's response.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HttpResponse {
     /// The [`HttpRequest::effort`] when the response was made.
     pub effort: u32,
@@ -304,7 +303,7 @@ pub struct HttpResponse {
 }
 
 /// The outcome of a request that reached a container's address.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "nearly every outcome is an answer")]
 pub enum HttpOutcome {
     /// An answer, and how long the program took for it.

@@ -2,10 +2,9 @@
 
 use crate::pem::{Claims, Label};
 use serde::{Deserialize, Serialize};
-use support::snapshot::{Load, Save};
 
 /// What a client that speaks TLS says before its request.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hello {
     /// The host of the address.
     pub name: String,
@@ -14,7 +13,7 @@ pub struct Hello {
 }
 
 /// What a client does with a server's certificate.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Intent {
     /// It hangs up on a certificate with a [`Flaw`], so the server never sees its request.
     #[default]

@@ -1,10 +1,9 @@
 //! Users, as `/etc/passwd` and `/etc/group` list them, and what a file's mode allows them.
 
 use crate::files::{FileTree, Stat};
-use support::snapshot::{Load, Save};
 
 /// The identity of a process. Its groups are those of the moment when it logged in.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct User {
     /// As it was given: a name or a number, perhaps with `:group`.
     pub name: String,

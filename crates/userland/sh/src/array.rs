@@ -10,7 +10,6 @@ use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
-use support::snapshot::{Load, Save};
 
 /// The longest value, and the most that an array holds: a loop that doubles one comes to an end.
 pub(crate) const LONGEST: usize = 1 << 20;
@@ -44,7 +43,7 @@ impl fmt::Display for Key {
 }
 
 /// The elements of a variable.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Array {
     /// `declare -A`
     pub(crate) associative: bool,
@@ -107,7 +106,7 @@ fn weight(key: &Key, value: &str) -> u64 {
 }
 
 /// An assignment with its words expanded.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Assignment {
     pub(crate) name: String,
     pub(crate) append: bool,
@@ -116,7 +115,7 @@ pub(crate) struct Assignment {
 }
 
 /// One value of an assignment.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Element {
     pub(crate) subscript: Option<String>,
     pub(crate) text: String,

@@ -7,7 +7,6 @@
 //! tools.
 
 use os::FileTree;
-use support::snapshot::{Load, Save};
 
 const BUSYBOX: &str = include_str!("base/busybox.txt");
 const ALPINE: &str = include_str!("base/alpine.txt");
@@ -18,7 +17,7 @@ const PROCPS: &str = include_str!("base/procps.txt");
 const MACHINE: &str = include_str!("base/machine.txt");
 
 /// The system on which a shell runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Base {
     /// The image `busybox`.
     BusyBox,

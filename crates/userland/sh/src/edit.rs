@@ -6,7 +6,6 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a key without a meaning here does nothing")]
 
 use serde::{Deserialize, Serialize};
-use support::snapshot::{Load, Save};
 
 /// A key as the page or a native terminal names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -69,7 +68,7 @@ impl LineEdit {
 }
 
 /// The effect of a key.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edited {
     /// Nothing to draw.
     Nothing,
@@ -88,7 +87,7 @@ pub enum Edited {
 }
 
 /// A line being typed, and the lines before it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Editor {
     line: Vec<char>,
     cursor: u32,
@@ -104,7 +103,7 @@ pub struct Editor {
 }
 
 /// Ctrl+R under way.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Search {
     query: String,
     /// Found in this line of the history.

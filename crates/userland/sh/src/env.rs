@@ -6,10 +6,9 @@ use api::Timestamp;
 use litemap::LiteMap;
 use std::collections::BTreeMap;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Which shell it is: its name, its error texts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
     /// A machine's login shell.
     #[default]
@@ -29,7 +28,7 @@ impl Kind {
 }
 
 /// A variable.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Var {
     /// Empty for an array.
     pub(crate) value: String,
@@ -41,7 +40,7 @@ pub(crate) struct Var {
 }
 
 /// A script, a sourced file or a function under way.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Call {
     pub(crate) function: Option<String>,
     /// The file in which its text stands.
@@ -49,7 +48,7 @@ pub(crate) struct Call {
 }
 
 /// The part of a shell that a subshell copies.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Env {
     pub(crate) kind: Kind,
     pub(crate) vars: LiteMap<String, Var>,

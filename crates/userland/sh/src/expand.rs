@@ -13,7 +13,6 @@ use super::syntax::{List, ParamOp, Part, Word};
 use api::Complaint;
 use std::collections::VecDeque;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A character and whether it was quoted: quoted ones are no pattern and do not split.
 type Glyph = (char, bool);
@@ -67,7 +66,7 @@ impl Field {
 }
 
 /// Commands that run before a word is expanded.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Substitution {
     pub(crate) list: Rc<List>,
     /// `<( )`: the word gets the name of a file that holds their output.

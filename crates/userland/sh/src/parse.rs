@@ -95,7 +95,7 @@ struct Parser {
     outline: Option<Outline>,
 }
 
-/// Constructs inside each other. Whatever walks, copies, saves or drops the tree goes as deep.
+/// Constructs inside each other. Whatever walks, copies or drops the tree goes as deep.
 const MAX_DEPTH: u32 = 64;
 
 /// What brace expansion may make of one text, in characters.

@@ -1,13 +1,12 @@
 //! A queue of bytes, bounded between two programs.
 
 use os::Content;
-use support::snapshot::{Load, Save};
 
 /// Linux's pipe size.
 pub(crate) const CAPACITY: usize = 65_536;
 
 /// Bytes written and not yet read.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Pipe {
     bytes: Content,
     /// Bytes at the front that are read already: a loop takes line after line.

@@ -19,10 +19,9 @@ use api::Timestamp;
 use litemap::LiteMap;
 use os::{Errno, FileAnswer};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// One shell with everything it runs.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Shell {
     pub(crate) options: Options,
     /// The real system whose programs its host answers for.

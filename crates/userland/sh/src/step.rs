@@ -5,7 +5,6 @@ use api::{Note, Timestamp};
 use os::net::{NetAnswer, NetRequest};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 use os::{FileAnswer, FileAsk};
 
@@ -14,7 +13,7 @@ use os::{FileAnswer, FileAsk};
 pub struct Ticket(pub u32);
 
 /// The input with which a shell goes on. Each one also carries the present instant.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Input {
     /// The first resumption.
     Start,
@@ -39,7 +38,7 @@ pub enum Input {
 }
 
 /// An answer of the host.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
     /// A [`Ask::Sleep`] is over.
     Timer,
@@ -52,7 +51,7 @@ pub enum Answer {
 }
 
 /// News of a program that the host runs ([`Step::Exec`]).
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Child {
     /// The host knows no such program either.
     NotFound,
@@ -71,7 +70,7 @@ pub enum Child {
 }
 
 /// A shell's wish. Its host carries them out in order.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "the host takes each at once, and keeps none")]
 pub enum Step {
     /// A question; its answer comes as [`Input::Answer`].
@@ -110,7 +109,7 @@ pub enum Step {
 pub const FOREVER: u64 = u64::MAX;
 
 /// Questions.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(clippy::large_enum_variant, reason = "the host takes each at once, and keeps none")]
 pub enum Ask {
     /// Answered by [`Answer::Timer`] after so many microseconds of simulated time, or never
@@ -125,7 +124,7 @@ pub enum Ask {
 }
 
 /// A program to be run by the host.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exec {
     /// Words after expansion; the first is the program.
     pub argv: Vec<String>,
@@ -152,7 +151,7 @@ pub struct Exec {
 }
 
 /// A command of the shell's own that ended.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ran {
     /// Words after expansion.
     pub words: Vec<String>,
@@ -171,7 +170,7 @@ pub struct Ran {
 }
 
 /// A network interface with its address.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Interface {
     /// `eth0`
     pub name: String,
@@ -190,7 +189,7 @@ pub struct Interface {
 }
 
 /// A program's surroundings, as the program can know them.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
     /// Host name.
     pub hostname: String,
@@ -213,7 +212,7 @@ pub struct Facts {
 }
 
 /// A port that a program waits at (`ss -tulpn`).
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listener {
     /// Its number.
     pub port: u16,

@@ -1,13 +1,12 @@
 //! What a shell line means: the tree that [`super::parse`] builds and frames walk.
 
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Commands in order.
 pub type List = Vec<Item>;
 
 /// One entry of a list: pipelines joined by `&&` and `||`, ended by `;`, `&` or a line's end.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Item {
     /// The pipelines, each with what stands before it.
     pub pipelines: Vec<(Connector, Pipeline)>,
@@ -20,7 +19,7 @@ pub struct Item {
 }
 
 /// When a pipeline of an item runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Connector {
     /// The first one.
     Always,
@@ -31,7 +30,7 @@ pub enum Connector {
 }
 
 /// Commands whose output is the next one's input.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pipeline {
     /// `!` before it.
     pub negate: bool,
@@ -42,7 +41,7 @@ pub struct Pipeline {
 }
 
 /// A command of a pipeline.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Words.
     Simple(Simple),
@@ -63,7 +62,7 @@ pub enum Command {
 }
 
 /// Assignments, words and redirections.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Simple {
     /// `NAME=value` before the first word.
     pub assigns: Vec<Assign>,
@@ -76,7 +75,7 @@ pub struct Simple {
 }
 
 /// `a=x`, `a+=x`, `a[i]=x` or `a=(x y)`.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assign {
     /// The variable.
     pub name: String,
@@ -98,7 +97,7 @@ impl Simple {
 }
 
 /// Commands made of commands.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Compound {
     Group(Rc<List>),
     Subshell(Rc<List>),
@@ -129,7 +128,7 @@ pub enum Compound {
 }
 
 /// Where a stream of a command goes or comes from.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Redirect {
     /// 0, 1 or 2; `None`: both outputs (`&>`).
     pub fd: Option<u8>,
@@ -154,7 +153,7 @@ impl Redirect {
 }
 
 /// Kinds of redirection.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RedirectKind {
     /// `<`
     Read,
@@ -169,11 +168,11 @@ pub enum RedirectKind {
 }
 
 /// A word as written: expansion turns it into any number of fields.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Word(pub Vec<Part>);
 
 /// A piece of a word.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
     /// Unquoted text.
     Text(String),
@@ -216,7 +215,7 @@ pub enum Part {
 }
 
 /// What stands behind `$`, or between `${` and `}`.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Param {
     /// Name, number or one of `? $ ! # @ * -`.
     pub name: String,
@@ -229,7 +228,7 @@ pub struct Param {
 }
 
 /// Which matches `${NAME/pattern/text}` replaces.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Matches {
     /// `/`
     First,
@@ -242,7 +241,7 @@ pub enum Matches {
 }
 
 /// The operations of `${…}`.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParamOp {
     /// `$NAME`
     Plain,

@@ -3,10 +3,9 @@
 use crate::shell::{Options, Shell};
 use crate::step::Exec;
 use crate::thread::{Fd, Fds};
-use support::snapshot::{Load, Save};
 
 /// For each standard descriptor, whether it is a terminal.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Terminals {
     pub(crate) stdin: bool,
     stdout: bool,

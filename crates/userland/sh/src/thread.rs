@@ -12,10 +12,9 @@ use api::Timestamp;
 use litemap::LiteMap;
 use std::collections::{BTreeMap, VecDeque};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Where one of a command's three streams goes.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Fd {
     /// The shell's own.
     Stdin,
@@ -36,7 +35,7 @@ pub(crate) enum Fd {
 pub(crate) type Fds = [Fd; 3];
 
 /// The answer that a thread waits for.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Wait {
     /// Nothing: it can go on.
     Ready,
@@ -54,7 +53,7 @@ pub(crate) enum Wait {
 }
 
 /// One stack of frames with its environment.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Thread {
     pub(crate) env: Env,
     pub(crate) fds: Fds,
@@ -69,7 +68,7 @@ pub(crate) struct Thread {
 }
 
 /// Which words of a command are being expanded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum WordGroup {
     /// A simple command, or the redirections of a compound one.
     First,
@@ -78,7 +77,7 @@ pub(crate) enum WordGroup {
 }
 
 /// One thing under way; the top one goes first.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Frame {
     List {
         list: Rc<List>,
@@ -146,7 +145,7 @@ pub(crate) enum Frame {
 }
 
 /// What a shell had before `sudo`.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Caller {
     pub(crate) vars: LiteMap<String, Var>,
     pub(crate) user: os::users::User,
@@ -160,7 +159,7 @@ impl Caller {
 }
 
 /// Command substitutions under way, then patterns.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Expansion {
     pub(crate) command: Rc<Command>,
     pub(crate) stage: WordGroup,
@@ -178,7 +177,7 @@ pub(crate) struct Expansion {
 }
 
 /// A command with its words expanded.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Prepared {
     /// Fields and, where they are patterns, what to look up.
     pub(crate) argv: Vec<(String, Option<String>)>,
@@ -188,7 +187,7 @@ pub(crate) struct Prepared {
 }
 
 /// Redirections being opened.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Opening {
     pub(crate) command: Rc<Command>,
     pub(crate) argv: Vec<String>,
@@ -203,7 +202,7 @@ pub(crate) struct Opening {
 }
 
 /// A program.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Run {
     pub(crate) words: Vec<String>,
     /// The lists of `declare a=(…)`.
@@ -233,13 +232,13 @@ pub(crate) struct Run {
 }
 
 /// How `timeout` stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Limit {
     Runs(Ticket),
     Over,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Prog {
     /// The millisecond that starting costs.
     Starting,
@@ -254,7 +253,7 @@ pub(crate) enum Prog {
 }
 
 /// A program's next wish once its output is taken.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "it is only returned, and never kept")]
 pub(crate) enum Next {
     Flow(Flow),
@@ -262,7 +261,7 @@ pub(crate) enum Next {
 }
 
 /// A background job.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Job {
     pub(crate) number: u32,
     pub(crate) thread: u32,

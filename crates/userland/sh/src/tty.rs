@@ -5,10 +5,9 @@
 //! The echo redraws the line with `\b`, `ESC [ K` and text alone.
 
 use super::edit::{Edited, Editor, keys};
-use support::snapshot::{Load, Save};
 
 /// The effect of typed bytes.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TtyEvent {
     /// For the screen.
     Echo(Vec<u8>),
@@ -21,7 +20,7 @@ pub enum TtyEvent {
 }
 
 /// A terminal's input side.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tty {
     editor: Editor,
     partial: Vec<u8>,

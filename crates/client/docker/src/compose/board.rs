@@ -11,9 +11,8 @@ use api::Timestamp;
 use compose::project::Program::{Plugin, Standalone};
 use serde_json::json;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Row {
     label: String,
     status: String,
@@ -26,7 +25,7 @@ struct Row {
 }
 
 /// A layer of a pull or a push, which 5.5 counts and shows in the row of its image.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Layer {
     id: String,
     /// The label of that row.
@@ -48,7 +47,7 @@ pub(super) const DONE: char = '✔';
 pub(super) const WARNED: char = '!';
 pub(super) const FAILED: char = '✘';
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Board {
     pub(super) voice: Voice,
     /// The plugin's heading. Without one, 5.5 prints a line for each event on a terminal too.

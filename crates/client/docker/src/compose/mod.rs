@@ -50,7 +50,6 @@ use api::{
 use compose::project::Program::{self, Plugin, Standalone};
 use compose::project::model::{Project, Service};
 use compose::project::variables::UNDECODABLE;
-use support::snapshot::{Load, Save};
 
 /// How long Python takes to start. A container that fails at once has ended by the next command.
 const PYTHON_MS: u64 = 400;
@@ -66,14 +65,14 @@ const LACKING: &[&str] = &[
 ];
 
 /// Which program speaks, and how it shows its progress.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Voice {
     program: Program,
     release: Release,
     progress: Progress,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Progress {
     /// A line for each event.
     #[default]

@@ -11,10 +11,9 @@ use compose::project::Program::Standalone;
 use compose::value::python;
 use serde_json::json;
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// One container's stream.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Tail {
     name: String,
     /// What stands before its lines.
@@ -26,13 +25,13 @@ struct Tail {
 }
 
 /// Which container ends an attached `up`.
-#[derive(Clone, Copy, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Abort {
     FirstExit,
     FirstFailure,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Watch {
     voice: Voice,
     project: String,

@@ -13,7 +13,6 @@ use crate::sub::{Io, Sub, answer_of};
 use api::{ContainerStatusWord as Status, ContainerSummary, Item, Request, Response};
 use compose::project::Program::{self, Plugin, Standalone};
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// How often a container is looked at while something waits for it.
 const POLL_MS: u64 = 500;
@@ -28,7 +27,7 @@ pub(super) const TERMINATED: i32 = -2;
 pub(super) type Verb = [&'static str; 3];
 
 /// Requests one after the other, with their line of progress.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Job {
     /// Empty for a job that shows nothing.
     pub(super) label: String,
@@ -64,7 +63,7 @@ impl Job {
     }
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum State {
     #[default]
     Waits,
@@ -73,7 +72,7 @@ enum State {
     Failed,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Stage {
     /// Whom an error is told of.
     owner: String,
@@ -90,7 +89,7 @@ struct Stage {
 }
 
 /// Stages under way, and the logs that are shown meanwhile.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Work {
     board: Board,
     stages: Vec<Stage>,
@@ -109,7 +108,7 @@ pub(crate) struct Work {
 }
 
 /// How a work has ended.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Outcome {
     code: i32,
     /// The first error of each stage, with the stage's owner.

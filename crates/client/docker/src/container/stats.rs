@@ -8,7 +8,6 @@ use crate::process::{Call, Input, Step};
 use crate::script::Got;
 use crate::sub::{Io, Sub, answer_of};
 use api::{Item, Stats};
-use support::snapshot::{Load, Save};
 
 static FLAGS: &[Flag] = &[
     short('a', "all", Kind::Bool, "Show all containers (default shows just running)"),
@@ -57,7 +56,7 @@ pub(crate) fn show(cx: &mut Cx<'_>, parsed: &Parsed, names: Vec<String>) -> Flow
 }
 
 /// The table of `docker stats`, drawn anew every half second.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Display {
     /// Container, its open stream, its newest sample.
     rows: Vec<(String, Option<Call>, Option<Stats>)>,

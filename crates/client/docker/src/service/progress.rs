@@ -14,7 +14,6 @@ use api::{
 };
 use std::collections::BTreeSet;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Between two polls.
 const POLL_MS: u64 = 200;
@@ -22,7 +21,7 @@ const POLL_MS: u64 = 200;
 const ASKED_MS: u64 = 3;
 
 /// One line of the display.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Line {
     pub(crate) id: String,
     pub(crate) action: String,
@@ -54,7 +53,7 @@ impl Line {
 }
 
 /// The state that the display waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
     Service(Call),
     Tasks(Call),
@@ -63,7 +62,7 @@ enum Phase {
 }
 
 /// A wait for convergence.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Converge {
     service: String,
     quiet: bool,

@@ -7,7 +7,6 @@ use super::progress::Line;
 use api::{NodeId, Service, ServiceMode, Task, TaskState};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// With more lines than this only the overall line is shown.
 const MAX_BARS: u64 = 20;
@@ -19,7 +18,7 @@ const RUNNING: u64 = 9;
 const LONGEST_STATE: usize = 9;
 
 /// A display's memory between polls.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Updater {
     Replicated { initialized: bool, done: bool, slots: BTreeMap<u64, u64> },
     Global { initialized: bool, done: bool },

@@ -11,7 +11,6 @@ use crate::script::Got;
 use crate::sub::{Io, Sub, answer_of};
 use crate::swarm;
 use crate::wording::usage;
-use support::snapshot::{Load, Save};
 
 static FLAGS: &[Flag] = &[
     flag(
@@ -125,7 +124,7 @@ fn trust_root(cx: &mut Cx<'_>, cluster: &api::Cluster) -> Flow {
 }
 
 /// The display of a rotation: two bars, polled every 200 ms.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Rotation {
     quiet: bool,
     call: Option<Call>,

@@ -11,7 +11,6 @@ use crate::script::Got;
 use crate::sub::{Io, Sub, answer_of};
 use api::{Event, Item};
 use serde_json::{Value, json};
-use support::snapshot::{Load, Save};
 use template::types::Type;
 use template::types::engine::EVENT;
 
@@ -55,7 +54,7 @@ fn start(cx: &mut Cx<'_>, parsed: &Parsed) -> Flow {
 }
 
 /// The stream of events under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Events {
     request: Request,
     format: String,

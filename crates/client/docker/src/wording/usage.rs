@@ -6,7 +6,6 @@ use crate::message::{Message, MessageKind};
 use crate::values::quote;
 use api::Release;
 use sha2::{Digest, Sha256};
-use support::snapshot::{Load, Save};
 
 /// What `-h` gets before the help.
 pub(crate) fn short_help(release: Release) -> &'static str {
@@ -75,7 +74,7 @@ pub(crate) fn wants(args: Args, exactly: &str) -> String {
 }
 
 /// Why another machine's daemon was not reached.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unreached {
     /// No machine has this name.
     UnknownName(String),

@@ -9,12 +9,11 @@ use os::date::Civil;
 use os::getopt::{Args, Opt};
 use os::options;
 use std::collections::VecDeque;
-use support::snapshot::{Load, Save};
 
 const OPTIONS: &[Opt] = options! { "--every": Value, "--ahead": Value };
 
 /// `madrugada` while it runs.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Night {
     /// The jobs to come, each with the time at which it would be due.
     pub jobs: VecDeque<(Timestamp, Machine, Job)>,

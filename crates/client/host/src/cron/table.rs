@@ -2,10 +2,9 @@
 
 use os::date::Civil;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// A command with all that cron gives it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
     pub user: String,
     pub command: String,

@@ -9,7 +9,6 @@ use lab::{Machine, Printed};
 use os::files::is_within;
 use os::getopt::Args;
 use os::options;
-use support::snapshot::{Load, Save};
 
 /// The status of a mount that fails.
 const FAILED: i32 = 32;
@@ -27,7 +26,7 @@ struct Line {
 }
 
 /// `mount` while it waits for servers.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mounting {
     pub on: Machine,
     /// The next one comes last.

@@ -2,7 +2,6 @@
 
 use crate::system::{Change, Report, System};
 use crate::{Start, done, failed, lacking, noted};
-use support::snapshot::{Load, Save};
 
 const FILE: &str = "/etc/ssh/sshd_config";
 const FOLDER: &str = "/etc/ssh/sshd_config.d";
@@ -35,7 +34,7 @@ const WITHOUT_EFFECT: &[&str] = &[
 ];
 
 /// A machine's server.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Server {
     Stopped,
     /// The settings are those that it read when it was last started or reloaded.
@@ -60,7 +59,7 @@ impl Default for Server {
 }
 
 /// The values of `PermitRootLogin`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RootLogin {
     Yes,
     KeyOnly,
@@ -79,7 +78,7 @@ impl RootLogin {
 }
 
 /// `AllowUsers`, `DenyUsers`, `AllowGroups` and `DenyGroups`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct UserLists {
     allowed_users: Vec<String>,
     denied_users: Vec<String>,

@@ -2,12 +2,11 @@
 
 use super::Nano;
 use sh::Key;
-use support::snapshot::{Load, Save};
 
 /// The most changes that can be taken back.
 const MAX: usize = 1000;
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Changes {
     done: Vec<Change>,
     undone: Vec<Change>,
@@ -34,7 +33,7 @@ impl Changes {
 }
 
 /// Lines that were replaced, and where the cursor stood.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Change {
     /// The number of lines before them and behind them, which stayed as they were.
     around: (u32, u32),

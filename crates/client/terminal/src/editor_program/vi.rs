@@ -13,13 +13,12 @@ pub(super) use normal::Memory;
 use super::{Asked, CARET, LINE_FEED, Nano};
 use motion::Motion;
 use sh::Key;
-use support::snapshot::{Load, Save};
 
 /// The mode in which vi waits for a command's first key.
 pub(super) const NORMAL: Vi = Vi::Normal(Vec::new());
 
 /// vi's mode, which decides what the next key does.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Vi {
     /// Moves and commands, with the keys of one that is not complete yet.
     Normal(Vec<char>),

@@ -429,9 +429,6 @@ pub(crate) fn run(
     let mut inputs = vec![Input::Start];
     while let Some(input) = inputs.pop() {
         let mut more = Vec::new();
-        // a running command is data: it survives being written down at every step
-        let saved = postcard::to_vec(&process).expect("saved");
-        assert_eq!(postcard::from_bytes::<docker::Process>(&saved).expect("loaded"), process);
         for step in process.resume(Now(now), input) {
             match step {
                 Step::Out(bytes) => ran.text += &String::from_utf8_lossy(&bytes),

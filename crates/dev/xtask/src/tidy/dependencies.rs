@@ -10,8 +10,7 @@ use crate::workspace::{Kind, Package, Workspace};
 
 /// Every package of ours, and all of ours it may name. A package missing here is an error.
 const OURS: &[(&str, &[&str])] = &[
-    ("empty-derive", &[]),
-    ("support", &["empty-derive"]),
+    ("support", &[]),
     ("test-support", &[]),
     ("server", &[]),
     ("locale", &[]),
@@ -69,7 +68,6 @@ const OURS: &[(&str, &[&str])] = &[
         "grading",
         &["authoring", "lesson-text", "course", "lesson", "terminal", "lab", "api", "locale"],
     ),
-    // Only its tests name `fuzz`, for the code that saves a lab.
     (
         "harness",
         &[
@@ -84,7 +82,6 @@ const OURS: &[(&str, &[&str])] = &[
             "api",
             "sim",
             "locale",
-            "fuzz",
         ],
     ),
     (

@@ -11,7 +11,6 @@ use crate::engine::{Attachment, Engine};
 use api::dispatch::ToDispatcher;
 use api::{ApiError, ContainerId, NetworkId, TaskId, TaskState, Timestamp};
 use sim::Streams;
-use support::snapshot::{Load, Save};
 
 /// How long a container waits for its place (moby `swarmRequestTimeout`).
 const ATTACH_US: u64 = 20_000_000;
@@ -19,7 +18,7 @@ const ATTACH_US: u64 = 20_000_000;
 const AGAIN_US: u64 = 5_000_000;
 
 /// A container's wish for a place, and what became of it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Attacher {
     container: ContainerId,
     /// The network's id or name, as the container names it.
@@ -28,7 +27,7 @@ pub(super) struct Attacher {
     phase: Phase,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Phase {
     /// Waits for a session, or for the answer.
     Asking { sent: bool, until: Timestamp },

@@ -7,10 +7,9 @@ use api::dispatch::{LogLine, ToDispatcher};
 use api::{LogOptions, Request, TaskId, Timestamp};
 use sim::Streams;
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 
 /// One subscription. In memory only.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Subscription {
     tasks: BTreeSet<TaskId>,
     options: LogOptions,

@@ -46,12 +46,11 @@ use api::{
 use litemap::LiteMap;
 use sim::Streams;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// What gossip tells other nodes about a task on an overlay network (libnetwork's endpoint
 /// record): a service's task joined, left, or gets no new connections.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EndpointRecord {
     pub network: NetworkId,
     /// Absent for a plain container.
@@ -78,7 +77,7 @@ pub struct EndpointRecord {
 }
 
 /// The agent of a machine that is a node of a swarm.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Agent {
     node: NodeId,
     description: NodeDescription,
@@ -100,7 +99,6 @@ pub struct Agent {
     /// The engine's revision that was looked at last with everything done that it asked for.
     looked: Option<u64>,
     /// The engine's changes to its containers up to that look. Without it, all tasks are woken.
-    #[serde(skip)]
     read: Derived<Option<Bookmark>>,
     calls: LiteMap<u64, Purpose>,
     /// How many of them have [`Purpose::Nothing`].
@@ -114,7 +112,7 @@ pub struct Agent {
 }
 
 /// The purpose of a call to the engine.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Purpose {
     /// A step of a task's controller.
     Task(TaskId),

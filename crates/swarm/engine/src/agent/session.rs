@@ -5,7 +5,6 @@ use api::dispatch::ToDispatcher;
 use api::{Node, NodeId, SessionId, Timestamp, TlsInfo};
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Each failure doubles the back-off and adds this (`initialSessionFailureBackoff`).
 const BACKOFF_US: u64 = 100_000;
@@ -17,7 +16,7 @@ const RPC_TIMEOUT_US: u64 = 5_000_000;
 const EXPERIENCE: u64 = 10;
 
 /// A manager as this agent knows it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Remote {
     pub(super) node: NodeId,
     pub(super) addr: String,
@@ -32,14 +31,14 @@ impl Remote {
 }
 
 /// Where the session stands. In memory only.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Session {
     pub(super) state: State,
     /// The back-off before the last attempt.
     pub(super) backoff_us: u64,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum State {
     /// Tries again at that time.
     Idle { at: Timestamp },

@@ -6,13 +6,12 @@ use crate::engine::Engine;
 use api::{ContainerId, Task, TaskId, TaskState, TaskStatus, Timestamp};
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Delay before a step that failed for a while is tried again.
 pub(super) const RETRY_US: u64 = 1_000_000;
 
 /// A task on this machine.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Worker {
     pub(super) task: Rc<Task>,
     /// As this agent has observed it.
@@ -29,7 +28,7 @@ pub(super) struct Worker {
 }
 
 /// The request that is under way. In memory only.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Doing {
     /// Nothing.
     #[default]

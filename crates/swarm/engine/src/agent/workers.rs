@@ -9,9 +9,8 @@ use api::{ContainerId, TaskId, Timestamp};
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
-use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Workers {
     all: LiteMap<TaskId, Worker>,
     /// A task that has gone stays here until the end of the poll, so that its end is gossiped.

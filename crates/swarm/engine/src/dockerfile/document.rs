@@ -2,10 +2,9 @@
 
 use super::Instruction;
 use super::instruction::quoted_words;
-use support::snapshot::{Load, Save};
 
 /// The lines between `<<NAME` and `NAME`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Document {
     pub(crate) name: String,
     /// Its name has no quotes, so variables are filled in.

@@ -4,7 +4,6 @@
 use super::{Document, suggest, truth};
 use api::{Complaint, HealthConfig, Lines, Release};
 use serde_json::Value;
-use support::snapshot::{Load, Save};
 use template::quote;
 
 const MAX_ARGUMENTS: usize = 1_000;
@@ -17,7 +16,7 @@ pub(super) const OF_THE_CLASSIC_BUILDER: [&str; 7] =
     ["chown", "from", "interval", "platform", "retries", "start-period", "timeout"];
 
 /// An instruction as written: its words still have their quotes and variables.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Instruction {
     /// The line on which it begins; 0 for a trigger of a base image.
     pub(crate) line: u32,

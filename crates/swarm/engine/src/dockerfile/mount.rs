@@ -2,7 +2,6 @@
 
 use super::suggest;
 use api::Complaint;
-use support::snapshot::{Load, Save};
 
 const KEYS: [&str; 15] = [
     "type", "from", "source", "target", "readonly", "id", "sharing", "required", "size", "mode",
@@ -10,7 +9,7 @@ const KEYS: [&str; 15] = [
 ];
 
 /// What a mount brings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum MountKind {
     #[default]
     Bind,
@@ -22,7 +21,7 @@ pub(crate) enum MountKind {
 }
 
 /// Files that one `RUN` sees and that its layer does not keep.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Mount {
     pub(crate) kind: MountKind,
     /// A stage or an image; empty for the context.

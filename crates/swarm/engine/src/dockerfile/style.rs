@@ -2,7 +2,6 @@
 
 use super::{Dockerfile, Instruction, MAX_INSTRUCTIONS, Mistake, suggest};
 use api::{BuildWarning, Complaint, Lines};
-use support::snapshot::{Load, Save};
 use template::quote;
 
 /// A rule's name, and what it asks for.
@@ -67,7 +66,7 @@ const PORT_FORMAT: Rule = (
 const SENSITIVE: &str = "apikey auth credential credentials key password pword passwd secret token";
 
 /// The remarks on one file.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Style {
     /// The rules that `# check=skip=…` names.
     skipped: Vec<String>,

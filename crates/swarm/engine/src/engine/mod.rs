@@ -66,7 +66,6 @@ use os::net::HttpRequest;
 use os::net::NetRequest;
 use sim::{Streams, Use};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use support::snapshot::{Load, Save};
 
 /// Numbers of the agent's calls have this bit set; their answers go to the agent.
 pub const AGENT_CALLS: u64 = 1 << 63;
@@ -75,7 +74,7 @@ pub const AGENT_CALLS: u64 = 1 << 63;
 pub const PROGRAM_CALLS: u64 = 1 << 59;
 
 /// The engine's machine.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MachineFacts {
     /// Host name.
     pub hostname: String,
@@ -90,7 +89,7 @@ pub struct MachineFacts {
 }
 
 /// An answer to a call.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum EngineAnswer {
     /// One piece of a stream; more follows.
     Item(Item),
@@ -99,7 +98,7 @@ pub enum EngineAnswer {
 }
 
 /// A program of a container that asks the network.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Asker {
     /// Names the answer.
     pub ticket: u64,
@@ -110,7 +109,7 @@ pub struct Asker {
 }
 
 /// A wish of the engine that reaches beyond it.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum EngineEffect {
     /// Ask a registry; answered through [`Engine::handle_registry`].
     Fetch {
@@ -147,7 +146,7 @@ pub enum EngineEffect {
 }
 
 /// Names a program: a container's main one or one of an exec.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Key {
     /// The main program.
     Main(ContainerId),
@@ -156,7 +155,7 @@ pub(crate) enum Key {
 }
 
 /// A job that the engine does at a later time.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Job {
     /// The container exists from now on.
     Create(container::create::Create),
@@ -213,20 +212,18 @@ pub(crate) enum Job {
 }
 
 /// A machine's engine.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Engine {
     facts: MachineFacts,
     files: FileTree,
     pace: timing::Pace,
     /// See [`Engine::rank`].
-    #[serde(skip)]
     map_order: Vec<String>,
     containers: container::store::Containers,
     /// Containers in the order they were made, oldest first.
     order: Vec<ContainerId>,
     images: image::store::Images,
     networks: LiteMap<String, network::Network>,
-    #[serde(skip)]
     leases: support::Derived<network::leases::Leases>,
     volumes: LiteMap<String, volume::Volume>,
     execs: LiteMap<String, program::exec::Exec>,
@@ -239,7 +236,6 @@ pub struct Engine {
     events: VecDeque<Event>,
     ingress_ports: BTreeSet<(u16, Protocol)>,
     listeners: network::listeners::Listeners,
-    #[serde(with = "support::entries")]
     jobs: BTreeMap<(Timestamp, u64), Job>,
     /// Numbers jobs, tickets and programs.
     next: u64,

@@ -5,10 +5,9 @@ use api::dispatch::LogLine;
 use api::{
     ApiError, ContainerId, Event, Filters, Item, LogOptions, Request, Response, Stats, Timestamp,
 };
-use support::snapshot::{Load, Save};
 
 /// An open call.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Stream {
     /// `docker logs -f`.
     Logs { container: ContainerId, options: LogOptions },

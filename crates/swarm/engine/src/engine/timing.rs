@@ -3,7 +3,6 @@
 //! towards the quicker end, as the recording host was busy.
 
 use sim::Streams;
-use support::snapshot::{Load, Save};
 
 /// A span to draw from.
 pub(crate) type Range = (u64, u64);
@@ -51,7 +50,7 @@ pub(crate) const STOP_GRACE_S: i64 = 10;
 pub(crate) const RUN_LEAST: u64 = 10_000;
 
 /// How much slower or quicker than usual a machine is with its containers. Nothing of it is drawn.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Pace {
     /// More for a start, or less, microseconds.
     pub start_us: i64,

@@ -6,13 +6,12 @@ use api::Release;
 use apps::unknown::Behaviour;
 use std::collections::BTreeMap;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Microseconds that a layer takes unless the world says otherwise.
 pub(crate) const LAYER_US: u64 = 900_000;
 
 /// Repositories by full path, each with its tags.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Catalog {
     repositories: BTreeMap<String, BTreeMap<String, Rc<ImageData>>>,
     /// Also what only `images.txt` names, as on the day of this release.
@@ -108,7 +107,7 @@ impl Catalog {
     }
 
     /// Like [`Self::fetch`], for an image that is only read. It may come from a cache, so no lab
-    /// may store it: a saved lab's bytes tell which values are shared.
+    /// may store it: an image's layers depend on which directories are shared.
     #[must_use]
     pub fn peek(&self, reference: &Reference) -> FetchReply {
         self.answer(reference, hub::cache::find)

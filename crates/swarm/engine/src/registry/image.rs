@@ -4,11 +4,11 @@ pub(crate) use apps::made_up;
 
 use api::{ContainerId, Digest, Labels, Protocol, Timestamp};
 use os::files::FileTree;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use support::Rc;
 
 /// An image's configuration, for containers made of it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct ImageConfig {
     pub env: Vec<String>,
     pub cmd: Vec<String>,
@@ -27,7 +27,7 @@ pub struct ImageConfig {
 }
 
 /// One layer.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Layer {
     /// Digest of the compressed blob; its first 12 digits name the layer in a pull.
     pub blob: Digest,
@@ -42,7 +42,7 @@ pub struct Layer {
 }
 
 /// An image as a registry keeps it and an engine stores it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct ImageData {
     /// Digest of its configuration.
     pub id: Digest,
@@ -65,7 +65,7 @@ pub struct ImageData {
 }
 
 /// How an image was made in the lab: by `docker build`, `commit` or `import`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Committed {
     /// When.
     pub at: Timestamp,
@@ -84,7 +84,7 @@ pub struct Committed {
 }
 
 /// A row of the history that was added in the lab.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Step {
     /// When.
     pub at: Timestamp,

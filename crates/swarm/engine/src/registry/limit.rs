@@ -6,7 +6,6 @@
 
 use super::hub::limit;
 use api::{Release, Timestamp};
-use support::snapshot::{Load, Save};
 
 /// An engine's wish for a manifest that it does not have.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,7 +17,7 @@ pub struct Download {
 }
 
 /// Whose pull it is.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Puller {
     /// The number of a machine stands for its public address.
     Machine(u32),
@@ -26,7 +25,7 @@ enum Puller {
 }
 
 /// The pulls that still count.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pulls(Vec<(Puller, Timestamp)>);
 
 impl Pulls {

@@ -23,10 +23,9 @@ pub use limit::{Download, Pulls};
 
 use os::{HttpRequest, NetAnswer};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// An engine's question to a registry.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Question {
     /// An image of a public registry.
     Image(Reference),
@@ -44,7 +43,7 @@ pub enum Question {
 }
 
 /// A registry's answer.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FetchReply {
     /// The manifest; layers can be had at so many microseconds each.
     Found {

@@ -10,10 +10,9 @@ use apps::distribution::{Api, Code, Route, Store, digest, refusal, repository, t
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use std::collections::BTreeMap;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// All that has been pushed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Pushed {
     /// The storage of the public registries, each in a folder of its name.
     files: FileTree,

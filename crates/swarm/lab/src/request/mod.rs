@@ -26,7 +26,6 @@ use crate::{Hop, HttpOutcome, Machine, Origin, RequestId, Verdict};
 use api::{ContainerId, NetworkId, ServiceId, TaskId, Timestamp};
 use os::{HttpRequest, HttpResponse};
 use sim::Host;
-use support::snapshot::{Load, Save};
 
 /// A program on a machine gives a connection up after so long (six repeated SYNs).
 const GIVE_UP_US: u64 = 127_000_000;
@@ -40,7 +39,7 @@ const OUTSIDE_US: u64 = 500;
 const REFUSAL_US: u64 = 300;
 
 /// The receiver of the answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ReplyTo {
     /// [`Lab::take_replies`].
     Lab,
@@ -51,7 +50,7 @@ pub(crate) enum ReplyTo {
 }
 
 /// The next station of the request.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     /// A machine's port.
     Port(Machine, u16),
@@ -62,7 +61,7 @@ pub(crate) enum Target {
 }
 
 /// A request under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct WebRequest {
     pub(crate) from: Origin,
     pub(crate) reply_to: ReplyTo,
@@ -85,7 +84,7 @@ pub(crate) struct WebRequest {
 
 /// A request as it would have met its balancer on a new connection. A client sends a `GET` again
 /// if a kept connection closes without an answer, as Go's `http.Transport` documents.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct SecondTry {
     balancer: Machine,
     ring: (NetworkId, ServiceId),

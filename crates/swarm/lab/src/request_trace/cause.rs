@@ -2,10 +2,9 @@
 
 use super::{Leg, Party};
 use crate::Machine;
-use support::snapshot::{Load, Save};
 
 /// The failure of one request.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
     /// Where it happened.
     pub place: FailureSite,
@@ -14,7 +13,7 @@ pub struct Failure {
 }
 
 /// What an onlooker of all machines can add to a [`Failure`].
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Detail {
     /// The request was sent to a task of another machine, to which its node knows no way.
     Stranded {
@@ -37,7 +36,7 @@ pub enum Detail {
 }
 
 /// The place of a failure, at the end of a trace.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FailureSite {
     /// At the look-up of the host's name.
     LookUp,
@@ -48,7 +47,7 @@ pub enum FailureSite {
 }
 
 /// A firewall's rule that dropped a packet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Firewall {
     /// The machine that it guards.
     pub machine: Machine,
@@ -59,7 +58,7 @@ pub struct Firewall {
 }
 
 /// Why a request failed.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// The caller's resolver does not know the name.
     UnknownName,

@@ -20,10 +20,9 @@ pub use store::{MAX_WATCHED, Occasion};
 use crate::{Machine, RequestId};
 use api::{ContainerId, TaskId, Timestamp};
 use serde::{Deserialize, Serialize};
-use support::snapshot::{Load, Save};
 
 /// One request, with those that servers made in order to answer it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestTrace {
     /// The request's number.
     pub id: RequestId,
@@ -84,7 +83,7 @@ pub enum Scheme {
 
 /// One hop, from the station before it. A station rewrites the addresses of the leg by which the
 /// request came into those of the leg by which it leaves.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leg {
     /// Where it leads.
     pub to: Station,
@@ -99,7 +98,7 @@ pub struct Leg {
 }
 
 /// The network of a hop.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Network {
     /// The cables of the machines, and what lies beyond them.
     Cable,
@@ -110,7 +109,7 @@ pub enum Network {
 }
 
 /// A place that a request passes.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Station {
     /// A computer outside the lab's machines.
     Outside,
@@ -125,7 +124,7 @@ pub enum Station {
 }
 
 /// A node's balancer for one service, as a request met it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Balancer {
     /// The node.
     pub machine: Machine,

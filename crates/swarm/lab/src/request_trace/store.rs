@@ -5,7 +5,6 @@ use crate::{CallId, Lab, Machine, RequestId};
 use api::Timestamp;
 use serde::{Deserialize, Serialize};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A lab keeps the traces of so many requests that a person has sent.
 pub const MAX_WATCHED: usize = 100;
@@ -30,14 +29,14 @@ pub enum Occasion {
     Browser(Timestamp),
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Traces {
     /// The oldest comes first.
     chains: Vec<Chain>,
     followers: Vec<(CallId, Occasion)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Chain {
     trace: Rc<RequestTrace>,
     /// The chain is kept after its end.

@@ -4,10 +4,9 @@
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
-use support::snapshot::{Load, Save};
 
 /// An IPv4 network.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Subnet {
     base: u32,
     len: u32,
@@ -70,7 +69,7 @@ pub(crate) fn free_subnet(pools: &[String], len: u32, used: &BTreeSet<Subnet>) -
 }
 
 /// Addresses of one subnet.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Pool {
     subnet: Subnet,
     /// Where addresses are taken from: the subnet or a range in it.

@@ -31,7 +31,6 @@ use needs::{is_dead, is_service_allocated, lacks_ingress, networks_of_node, virt
 use ports::Ports;
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// The option that carries an overlay's VXLAN id.
 const VXLAN_OPTION: &str = "com.docker.network.driver.overlay.vxlanid_list";
@@ -45,7 +44,7 @@ const FIRST_VXLAN: u32 = 4096;
 const RETRY_US: u64 = 300_000_000;
 
 /// Pools and what waits for them.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Allocator {
     pools: BTreeMap<NetworkId, Vec<Pool>>,
     subnets: BTreeMap<NetworkId, Vec<Subnet>>,

@@ -4,13 +4,12 @@
 
 use api::{PortConfig, Protocol, PublishMode, Service};
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 
 /// First and last dynamic port.
 const DYNAMIC: (u16, u16) = (30_000, 32_767);
 
 /// Ports in use on every node.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Ports {
     used: BTreeSet<(Protocol, u16)>,
     /// The last dynamic port given.

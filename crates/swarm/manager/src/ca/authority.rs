@@ -11,7 +11,6 @@ use crate::orchestrator::after;
 use crate::store::{Draft, StoreEvent};
 use crate::{Store, Trace};
 use api::{Issuance, NodeId, Object, Timestamp};
-use support::snapshot::{Load, Save};
 
 /// Pause between two looks at who has a certificate of the new root
 /// (`defaultRootReconciliationInterval`).
@@ -20,7 +19,7 @@ const RECONCILE_US: u64 = 3_000_000;
 const BATCH: usize = 30;
 
 /// Certificates to be signed, and the change of the root.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Authority {
     /// The nodes whose certificates wait to be signed, with one entry for each event, because
     /// SwarmKit signs once for each event too.

@@ -11,7 +11,6 @@ use api::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Pause after the last change.
 const BATCH_US: u64 = 100_000;
@@ -19,7 +18,7 @@ const BATCH_US: u64 = 100_000;
 const BATCH_LIMIT: u32 = 100;
 
 /// One session's set of assignments.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Sent {
     tasks: BTreeMap<TaskId, Rc<Task>>,
     secrets: BTreeMap<SecretId, BTreeSet<TaskId>>,

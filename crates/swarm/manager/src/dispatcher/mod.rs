@@ -30,7 +30,6 @@ use litemap::LiteMap;
 use sim::Streams;
 use std::collections::BTreeMap;
 use support::Rc;
-use support::snapshot::{Load, Save};
 use writes::{orphan, write_node, write_task};
 
 /// Heartbeats that may be missed.
@@ -49,7 +48,7 @@ const BATCH_US: u64 = 100_000;
 const ORPHAN_US: u64 = 24 * 3600 * 1_000_000;
 
 /// Everything about agents that only this leader knows.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Dispatcher {
     started: Timestamp,
     nodes: LiteMap<NodeId, Registered>,
@@ -67,7 +66,7 @@ pub(crate) struct Dispatcher {
 }
 
 /// A node that this leader has seen, or expects.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Registered {
     session: Option<Session>,
     /// Without a heartbeat until then, it is down.
@@ -76,7 +75,7 @@ struct Registered {
     registered_at: Timestamp,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Session {
     id: SessionId,
     /// Heartbeats come this often.
@@ -89,7 +88,7 @@ struct Session {
 }
 
 /// A change of a node's status on its way to the store.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct NodeUpdate {
     state: NodeState,
     message: String,

@@ -14,10 +14,9 @@ use crate::store::{Draft, StoreEvent};
 use crate::{Store, TaskLabel, Trace};
 use api::{Availability, Node, NodeId, Resources, Task, TaskId, TaskState};
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// Nodes to look at.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct ConstraintEnforcer {
     dirty: BTreeSet<NodeId>,
 }

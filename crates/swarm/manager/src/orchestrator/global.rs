@@ -22,10 +22,9 @@ use crate::{Source, Store};
 use api::{Availability, Node, NodeId, Object, Service, ServiceId, Task, TaskId, TaskState};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Forgotten when leadership is lost.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Global {
     services: BTreeSet<ServiceId>,
     deleted: BTreeSet<ServiceId>,

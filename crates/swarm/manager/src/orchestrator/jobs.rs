@@ -26,10 +26,9 @@ use api::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Forgotten when leadership is lost.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Jobs {
     dirty: BTreeSet<ServiceId>,
     deleted: BTreeSet<ServiceId>,

@@ -8,10 +8,9 @@ use crate::Store;
 use crate::store::{Draft, StoreEvent};
 use api::{Service, ServiceId, TaskState, Timestamp};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Which of them run: all, but in tests of one alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Enabled {
     pub orchestrators: bool,
     pub reaper: bool,
@@ -19,7 +18,7 @@ pub struct Enabled {
 }
 
 /// Orchestrators, restart supervisor, updater, reaper, enforcer.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Loops {
     enabled: Enabled,
     restart: Supervisor,

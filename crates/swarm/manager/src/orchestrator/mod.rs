@@ -20,7 +20,6 @@ use api::{
     TaskSpec, TaskState, TaskStatus, Timestamp,
 };
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A duration of the API in the model's microseconds; negative ones count as none.
 pub(crate) fn micros(ns: i64) -> u64 {
@@ -58,7 +57,7 @@ pub(crate) fn task_time(task: &Task) -> (Timestamp, Timestamp, TaskId) {
 }
 
 /// Which place of a service a task fills.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ReplicaKey {
     /// A slot of a replicated service or job.
     Slot(u64),

@@ -23,10 +23,9 @@ use crate::{Source, Store, Trace};
 use api::{NodeId, Object, Service, ServiceId, ServiceMode, Task, TaskId, TaskState};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Forgotten when leadership is lost.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Replicated {
     dirty: BTreeSet<ServiceId>,
     deleted: BTreeSet<ServiceId>,

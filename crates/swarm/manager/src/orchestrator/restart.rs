@@ -19,20 +19,19 @@ use api::{
 };
 use litemap::LiteMap;
 use std::collections::VecDeque;
-use support::snapshot::{Load, Save};
 
 /// How long a replacement waits for the old task to stop.
 const OLD_TASK_TIMEOUT_US: u64 = 60_000_000;
 
 /// Waits and histories.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Supervisor {
     delays: LiteMap<TaskId, Delay>,
     history: LiteMap<(ServiceId, ReplicaKey), History>,
 }
 
 /// A task that may not run yet.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Delay {
     until: Timestamp,
     /// The task that has to stop first, and its node.
@@ -43,7 +42,7 @@ struct Delay {
 }
 
 /// Restarts of one place under one spec.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct History {
     spec_version: Version,
     total: u64,

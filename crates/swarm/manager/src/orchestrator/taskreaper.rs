@@ -15,7 +15,6 @@ use crate::{Store, TaskLabel, Trace};
 use api::{NodeId, Object, Service, ServiceId, ServiceMode, Task, TaskId, TaskState, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Pause between the first event and the work.
 const BATCHING_US: u64 = 250_000;
@@ -26,7 +25,7 @@ const MAX_DIRTY: usize = 1000;
 type Key = (ServiceId, u64, Option<NodeId>);
 
 /// Tasks that may have to go.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct TaskReaper {
     dirty: BTreeSet<Key>,
     cleanup: BTreeSet<TaskId>,

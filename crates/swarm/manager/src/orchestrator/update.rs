@@ -27,7 +27,6 @@ use api::{
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Most waiting slots that the trace lists.
 const TOLD: usize = 16;
@@ -36,7 +35,7 @@ const TOLD: usize = 16;
 type Slot = Vec<Rc<Task>>;
 
 /// The order in which an update takes its slots.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SlotOrder {
     /// SwarmKit reads them from a map.
     Drawn,
@@ -45,7 +44,7 @@ pub(crate) enum SlotOrder {
 }
 
 /// All updates under way.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Updater {
     updates: LiteMap<ServiceId, Update>,
     /// Each service as its last update found it. An automatic rollback erases that spec from the
@@ -54,7 +53,7 @@ pub(crate) struct Updater {
 }
 
 /// One update.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Update {
     service: Rc<Service>,
     config: UpdateConfig,
@@ -77,7 +76,7 @@ struct Update {
 }
 
 /// The event that a worker waits for.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Worker {
     /// The new task's start.
     Starting { task: TaskId, stop_after: Option<Slot> },

@@ -42,7 +42,6 @@ use single::Best;
 use spread::{Spread, Tie};
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Pause after a commit before the next pass.
 const DEBOUNCE_US: u64 = 50_000;
@@ -59,15 +58,13 @@ pub(crate) struct Waiting {
 }
 
 /// Queues and memory of failures.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Scheduler {
     unassigned: BTreeSet<TaskId>,
     preassigned: BTreeSet<TaskId>,
     /// Tasks whose node was preset: their failures say nothing about the choice.
     was_preassigned: BTreeSet<TaskId>,
-    #[serde(with = "support::entries")]
     failures: BTreeMap<(VersionedService, NodeId), Vec<Timestamp>>,
-    #[serde(skip)]
     nodes: Kept,
     tick: bool,
     due: Option<Timestamp>,

@@ -170,7 +170,7 @@ fn place(node: &Node) -> (&str, NodeId) {
     (node.description.as_ref().map_or("", |about| &about.hostname), node.id)
 }
 
-/// The set of the last pass, or none. Copies, saves and comparisons leave it out.
+/// The set of the last pass, or none. Copies and comparisons leave it out.
 #[derive(Debug, Default)]
 pub(super) struct Kept(Option<NodeSet>);
 

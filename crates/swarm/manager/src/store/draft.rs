@@ -11,10 +11,9 @@ use sim::Streams;
 use std::collections::VecDeque;
 use std::ops::Deref;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Changes decided and not yet proposed, in order.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Queued {
     /// The changes.
     pub(crate) actions: VecDeque<StoreAction>,

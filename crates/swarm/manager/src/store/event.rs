@@ -2,10 +2,9 @@
 
 use api::{Node, Object, Task};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// One change of a committed transaction, in order.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum StoreEvent {
     /// A new object.
     Created(Object),

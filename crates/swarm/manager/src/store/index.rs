@@ -1,13 +1,13 @@
 //! Indexes of the tasks, made when somebody first asks and kept up from then on.
 //!
-//! Only the leader's loops ask: the replicas of the other managers go without, and so do saves.
+//! Only the leader's loops ask: the replicas of the other managers go without.
 //!
 //! **Invariant:** an index says nothing that the table does not say.
 
 use api::{NodeId, ServiceId, Task, TaskId, TaskState};
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
-use support::Rc;
+use support::{Derived, Rc};
 
 /// Where a task stands among those of its service.
 pub(super) fn by_slot(task: &Task) -> (Option<ServiceId>, u64, TaskId) {
@@ -25,19 +25,12 @@ pub(super) fn is_spent(task: &Task) -> bool {
 }
 
 /// An ordered set of keys.
-#[derive(Clone, Debug)]
-pub(super) struct Index<K>(OnceCell<Rc<BTreeSet<K>>>);
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Index<K>(Derived<OnceCell<Rc<BTreeSet<K>>>>);
 
 impl<K> Default for Index<K> {
     fn default() -> Self {
-        Self(OnceCell::new())
-    }
-}
-
-impl<K> PartialEq for Index<K> {
-    /// Stores are equal by their tables.
-    fn eq(&self, _: &Self) -> bool {
-        true
+        Self(Derived::default())
     }
 }
 

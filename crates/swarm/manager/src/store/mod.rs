@@ -31,14 +31,13 @@ use api::{
 use index::{Index, by_node, by_slot, is_spent};
 use journal::Journal;
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 use support::{Derived, Rc};
 
 /// A table: objects by id, in id order.
 type Table<I, T> = Rc<BTreeMap<I, Rc<T>>>;
 
 /// All objects of the swarm, with the indexes that the loops need.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Store {
     index: Version,
     applied_at: Timestamp,
@@ -50,17 +49,12 @@ pub struct Store {
     secrets: Table<SecretId, Secret>,
     configs: Table<ConfigId, Config>,
     /// Tasks by service and slot.
-    #[serde(skip)]
     by_slot: Index<(Option<ServiceId>, u64, TaskId)>,
     /// Tasks by node.
-    #[serde(skip)]
     by_node: Index<(NodeId, TaskId)>,
     /// The same two without the spent tasks, of which a failing job makes ever more.
-    #[serde(skip)]
     unspent_by_slot: Index<(Option<ServiceId>, u64, TaskId)>,
-    #[serde(skip)]
     unspent_by_node: Index<(NodeId, TaskId)>,
-    #[serde(skip)]
     journal: Derived<Journal>,
 }
 
@@ -278,22 +272,6 @@ impl Store {
             ObjectId::Network(id) => self.network(id).cloned().map(Object::Network),
             ObjectId::Secret(id) => self.secret(id).cloned().map(Object::Secret),
             ObjectId::Config(id) => self.config(id).cloned().map(Object::Config),
-        }
-    }
-
-    support::if_snapshot! {
-        /// Equal for replicas that hold the same objects, whatever entries without actions each
-        /// of them saw.
-        #[must_use]
-        pub fn digest(&self) -> u64 {
-            sim::digest(&(
-                &self.cluster,
-                &self.nodes,
-                &self.services,
-                &self.tasks,
-                &self.networks,
-                (&self.secrets, &self.configs),
-            ))
         }
     }
 }

@@ -197,7 +197,12 @@ impl Fixture {
     }
 
     fn check(&self) {
-        assert_eq!(self.store.digest(), self.replica.digest());
+        let (store, replica) = (&self.store, &self.replica);
+        // Their indexes may differ, by the entries without actions.
+        assert_eq!(store.cluster(), replica.cluster());
+        assert!(store.nodes().eq(replica.nodes()) && store.networks().eq(replica.networks()));
+        assert!(store.services().eq(replica.services()) && store.tasks().eq(replica.tasks()));
+        assert!(store.secrets().eq(replica.secrets()) && store.configs().eq(replica.configs()));
         let mut addresses = BTreeMap::new();
         for task in self.store.tasks().filter(|task| task.status.state <= TaskState::Running) {
             for attachment in &task.networks {

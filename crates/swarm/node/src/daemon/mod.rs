@@ -33,10 +33,9 @@ use api::{
 };
 use engine::{EngineAnswer, EngineEffect};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Everything that a swarm call has learned so far.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Learned {
     pub(crate) nodes: Option<Vec<Rc<api::Node>>>,
     pub(crate) services: Option<Vec<Rc<Service>>>,
@@ -62,7 +61,7 @@ pub(crate) struct Learned {
 }
 
 /// A request for the swarm under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SwarmCall {
     pub(crate) request: Request,
     pub(crate) learned: Learned,

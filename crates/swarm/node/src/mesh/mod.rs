@@ -27,13 +27,12 @@ use engine::EndpointRecord;
 use litemap::LiteMap;
 use std::collections::{BTreeMap, BTreeSet};
 use support::Derived;
-use support::snapshot::{Load, Save};
 
 /// The mark of a node's first ring (libnetwork `service_common.go`).
 const FIRST_MARK: u32 = 256;
 
 /// Another node, as gossip tells of it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Neighbour {
     /// Its id in the swarm.
     pub node: NodeId,
@@ -42,7 +41,7 @@ pub struct Neighbour {
 }
 
 /// A peer that does not answer.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Silent {
     pub(crate) since: Timestamp,
     /// It was silent for too long, and its records were dropped.
@@ -51,7 +50,7 @@ pub(crate) struct Silent {
 }
 
 /// The endpoints of all nodes, as one node knows them.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Mesh {
     /// Endpoint records by owner, task and network.
     pub records: LiteMap<(Machine, TaskId, NetworkId), EndpointRecord>,
@@ -69,7 +68,6 @@ pub struct Mesh {
     marks: u32,
     /// Grows with every change of records and rings, so that the view knows when to read them
     /// again.
-    #[serde(skip)]
     pub changes: Derived<u64>,
 }
 

@@ -1,10 +1,9 @@
 //! One IPVS service with the scheduler `rr`: a ring of destinations, newest first.
 
 use api::TaskId;
-use support::snapshot::{Load, Save};
 
 /// The ring of one service on one node.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ring {
     /// The destinations, newest first.
     tasks: Vec<TaskId>,

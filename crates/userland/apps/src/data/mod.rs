@@ -40,7 +40,6 @@ use os::texts::Texts;
 use run::{End, Run};
 use session::Session;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// How long a server takes to find out that it cannot start, microseconds.
 const FAILS_AFTER_US: u64 = 500_000;
@@ -130,7 +129,7 @@ impl Kind {
 }
 
 /// A running program of this family.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Data {
     name: String,
     /// The version, and behind it an edition such as `mariadb` if there is one.
@@ -138,7 +137,7 @@ pub(super) struct Data {
     role: Role,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Role {
     New,
     /// A server that will end with these words and this code.
@@ -148,7 +147,7 @@ enum Role {
 }
 
 /// What a server has in memory. All but redis keep their data in files alone.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Server {
     ports: Vec<u16>,
     config: Headers,

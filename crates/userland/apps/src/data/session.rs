@@ -14,7 +14,6 @@ use os::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use os::printed;
 use os::texts::Text;
 use sh::tty::TtyEvent;
-use support::snapshot::{Load, Save};
 
 /// Bytes of input that may wait for their turn.
 pub(super) const INPUT_LIMIT: usize = 4 << 20;
@@ -22,7 +21,7 @@ pub(super) const INPUT_LIMIT: usize = 4 << 20;
 /// A file may include itself.
 const INCLUDE_LIMIT: u32 = 200;
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Session {
     /// Options and login. They go to the server with each statement.
     pub(super) settings: Headers,

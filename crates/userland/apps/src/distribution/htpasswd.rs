@@ -7,7 +7,6 @@ use crate::made_up;
 use crate::passwords::{self, bcrypt};
 use crate::program::Cx;
 use os::files::absolute;
-use support::snapshot::{Load, Save};
 
 const USAGE: &str = "Usage:\n\
     \thtpasswd [-cimBDv] [-C cost] passwordfile username\n\
@@ -18,7 +17,7 @@ const USAGE: &str = "Usage:\n\
 const LONGEST: usize = 1024;
 
 /// `htpasswd` while it waits for a password.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Htpasswd {
     typed: Vec<u8>,
 }

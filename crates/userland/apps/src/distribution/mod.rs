@@ -20,7 +20,6 @@ pub use v2::{Api, Code, MANIFEST, Route, indented, refusal, tag_list};
 use super::program::{Cx, Program, put, write};
 use super::{App, Input, Kind, Reaction, StartContext};
 use os::{FileTree, HttpOutcome};
-use support::snapshot::{Load, Save};
 
 /// A registry answers after so long.
 const ANSWER_US: u64 = 2_000;
@@ -33,7 +32,7 @@ const CONFIGURATION: &str = "version: 0.1\nlog:\n  fields:\n    service: registr
     http:\n  addr: :5000\n  headers:\n    X-Content-Type-Options: [nosniff]\n";
 
 /// A program of this family.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Distribution {
     Registry(Box<server::Server>),
     Htpasswd(htpasswd::Htpasswd),

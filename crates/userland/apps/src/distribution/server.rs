@@ -13,7 +13,6 @@ use os::date::Civil;
 use os::tls::Certificate;
 use os::{HttpRequest, HttpResponse};
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 const USAGE: &str = "Usage:\n  registry [flags]\n  registry [command]\n\nAvailable Commands:\n  \
     garbage-collect `garbage-collect` deletes layers not referenced by any manifests\n  \
@@ -32,7 +31,7 @@ const NO_SECRET: &str = "No HTTP secret provided - generated random secret. This
 const TEXT: &str = "text/plain; charset=utf-8";
 
 /// A registry.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Server {
     version: String,
     /// The values of its configuration, under the names of their variables without `REGISTRY_`.

@@ -37,14 +37,13 @@ use os::getopt::{Args, Opt, Style};
 use os::printed;
 use read::{Language, has, source};
 use running::Running;
-use support::snapshot::{Load, Save};
 use texts::{TEXTS, end_as, pass_over};
 
 /// A tool that has done its work ends; a server or a script goes on.
 type Started = Option<Running>;
 
 /// A running program of a language.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Lang {
     name: String,
     about: String,

@@ -5,9 +5,8 @@ use super::running::Running;
 use crate::program::Cx;
 use crate::web::front::log_line;
 use os::net::{HttpRequest, HttpResponse};
-use support::snapshot::{Load, Save};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Format {
     Combined,
     Common,

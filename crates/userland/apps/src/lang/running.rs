@@ -13,7 +13,6 @@ use crate::{Input, Reaction};
 use api::Timestamp;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse, NetRequest};
 use os::printed;
-use support::snapshot::{Load, Save};
 
 /// The servers that end in order at a signal.
 const ORDERLY: &[&str] =
@@ -32,7 +31,7 @@ const PIPE_US: u64 = 200_000;
 /// How often nodemon looks at the files of an app that has ended, microseconds.
 const WATCH_US: u64 = 2_000_000;
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "nearly every cause is a request")]
 enum Cause {
     Start,
@@ -42,7 +41,7 @@ enum Cause {
     Watch,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Job {
     cause: Cause,
     journal: Journal,
@@ -52,7 +51,7 @@ struct Job {
     wakes: Option<Timestamp>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Running {
     /// Without path and text there is no source, only files to serve.
     pub(super) script: Script,

@@ -30,7 +30,6 @@ use os::FileTree;
 use os::getopt::Args;
 
 use crate::Printed;
-use support::snapshot::{Load, Save};
 use table::{Family, Package};
 
 /// A program without a terminal waits so long for a pipe's first bytes, microseconds.
@@ -78,7 +77,7 @@ pub fn has_program(tree: &FileTree, name: &str) -> bool {
     super::launch::which(tree, name, &place).is_some()
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Packages {
     name: String,
     about: String,

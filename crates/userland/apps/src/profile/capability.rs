@@ -2,10 +2,9 @@
 //!
 //! **Left out:** what the other capabilities allow.
 
-use support::snapshot::{Load, Save};
 
 /// A right that root has in a container, unless it is dropped.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Capability {
     /// Root may give a file to another user.
     Chown,

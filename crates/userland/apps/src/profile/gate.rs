@@ -6,7 +6,6 @@ use crate::program::{Cx, Program, write};
 use crate::{Input, Step};
 use api::{ApiVersion, Request};
 use os::{Errno, FileAnswer, FileAsk};
-use support::snapshot::{Load, Save};
 
 /// How long a server takes to find out that it cannot start, microseconds.
 const FAILS_AFTER_US: u64 = 500_000;
@@ -15,7 +14,7 @@ const FAILS_AFTER_US: u64 = 500_000;
 const RETRY_US: u64 = 1_000_000;
 
 /// How far a program has come with its start.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Gate {
     /// `passed` facts are checked; `tries` counts the attempts to take the next lock.
     At { passed: u32, tries: u32 },

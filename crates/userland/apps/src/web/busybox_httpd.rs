@@ -10,9 +10,8 @@ use os::connection::KeepAlive;
 use os::getopt::Args;
 use os::net::{HttpRequest, HttpResponse, reason};
 use os::{FileTree, absolute, options};
-use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct BusyBoxHttpd {
     /// `[IP:]PORT`, once it listens.
     address: String,

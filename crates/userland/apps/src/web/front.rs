@@ -13,7 +13,6 @@ use os::files::{FileTree, absolute};
 use os::net::{Headers, HttpOutcome, HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use os::tls::{Certificate, Hello};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 pub(super) const HTML: &str = "text/html";
 pub(super) const TEXT: &str = "text/plain; charset=utf-8";
@@ -139,7 +138,7 @@ pub(super) trait Rules {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Server {
     Nginx(Nginx),
     Httpd(Httpd),
@@ -149,7 +148,7 @@ enum Server {
 }
 
 /// A request that has no answer yet.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Open {
     number: u64,
     port: u16,
@@ -159,7 +158,7 @@ struct Open {
     added: Headers,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Passed {
     question: u64,
     until: Timestamp,
@@ -169,7 +168,7 @@ struct Passed {
 }
 
 /// A running server with rules.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Front {
     server: Server,
     open: Vec<Open>,
@@ -434,7 +433,7 @@ pub(super) fn port_of(address: &str) -> Option<u16> {
 }
 
 /// Requests so far, by the name of their group of upstreams.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Turns {
     taken: std::collections::BTreeMap<String, u64>,
 }

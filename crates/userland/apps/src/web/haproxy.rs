@@ -35,7 +35,6 @@ use os::connection::KeepAlive;
 use os::net::{HttpRequest, HttpResponse};
 use servers::{ALERT, SAME_PORT, Servers};
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// The default of `pool-purge-delay`, after which idle connections begin to be closed.
 const PURGE_S: u32 = 5;
@@ -52,7 +51,7 @@ const NO_LISTENER: &str =
 const UNAVAILABLE: &str = "<html><body><h1>503 Service Unavailable</h1>\nNo server is available \
                            to handle this request.\n</body></html>\n";
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Haproxy {
     version: String,
     config: Config,
@@ -62,7 +61,7 @@ pub(super) struct Haproxy {
 }
 
 /// A configuration that waits for the addresses of its servers.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Loading {
     config: Config,
     servers: Servers,

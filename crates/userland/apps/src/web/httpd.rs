@@ -7,7 +7,6 @@ use crate::Input;
 use crate::program::Cx;
 use os::connection::KeepAlive;
 use os::net::{HttpRequest, HttpResponse};
-use support::snapshot::{Load, Save};
 
 pub(super) const PAGES: &str = "/usr/local/apache2/htdocs";
 pub(super) const WELCOME: &str = "<html><body><h1>It works!</h1></body></html>\n";
@@ -24,7 +23,7 @@ const NOT_FOUND: &str = "<!DOCTYPE HTML PUBLIC \"-//IETF//DTD HTML 2.0//EN\">\n<
     <title>404 Not Found</title>\n</head><body>\n<h1>Not Found</h1>\n\
     <p>The requested URL was not found on this server.</p>\n</body></html>\n";
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Httpd {
     pub(super) version: String,
 }

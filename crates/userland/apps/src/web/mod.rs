@@ -43,11 +43,10 @@ use busybox_httpd::BusyBoxHttpd;
 use front::Front;
 use os::{FileTree, HttpRequest};
 use support::Rc;
-use support::snapshot::{Load, Save};
 use unknown::Unknown;
 
 /// A running web server.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Web {
     Page(page::Page),
     Front(Rc<Front>),

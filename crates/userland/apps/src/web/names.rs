@@ -6,7 +6,6 @@
 use crate::program::Cx;
 use api::Timestamp;
 use os::net::{NetAnswer, NetRequest};
-use support::snapshot::{Load, Save};
 
 /// An answer is kept at least this long, so that the requests that waited for it can use it.
 const LEAST_US: u64 = 100_000;
@@ -31,7 +30,7 @@ pub(super) fn by_libc(cx: &Cx<'_>, name: &str, answer: &NetAnswer) -> Vec<String
     addresses_in(answer)
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Lookup {
     name: String,
     question: u64,
@@ -48,7 +47,7 @@ impl Lookup {
 }
 
 /// A proxy's own resolver. It asks only when a request needs a name, so an idle lab stays at rest.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Resolver {
     lookups: Vec<Lookup>,
 }

@@ -9,7 +9,6 @@ use crate::{Input, Reaction};
 use os::date::Civil;
 use os::net::{HttpOutcome, HttpRequest, HttpResponse};
 use os::tls::Certificate;
-use support::snapshot::{Load, Save};
 
 /// Work for one page, microseconds.
 pub(super) const PAGE_US: u64 = 2_000;
@@ -30,7 +29,7 @@ const FLASK_WARNING: &str = "WARNING: This is a development server. Do not use i
 const TLS_PORTS: [u16; 3] = [443, 8443, 9443];
 
 /// How much of its image's program a server is.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Part {
     /// The real program does no more.
     #[default]
@@ -41,7 +40,7 @@ enum Part {
     Unknown,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Page {
     ports: Vec<u16>,
     log: String,

@@ -7,9 +7,8 @@ use super::page::{NOT_FOUND, OWN_PAGE, PAGE_US, Page, answer, fill, has_page};
 use crate::program::{Cx, Program, ends_in_order, first_word};
 use crate::{Input, Reaction};
 use os::net::{HttpOutcome, HttpRequest};
-use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum StandIn {
     Nginx {
         version: String,

@@ -6,7 +6,6 @@ use crate::launch::{Starter, launch};
 use crate::program::{Cx, Program, put};
 use crate::{Input, Reaction, StartContext};
 use os::FileTree;
-use support::snapshot::{Load, Save};
 
 /// The entry point of a stand-in.
 const SERVER: &str = "/stand-in";
@@ -14,7 +13,7 @@ const SERVER: &str = "/stand-in";
 pub(crate) const ABSENT: &str = "/usr/lib/stand-in";
 
 /// What a stand-in does when it starts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Behaviour {
     /// It answers requests.
     Serves,
@@ -58,7 +57,7 @@ pub fn first_process(files: &FileTree, argv: Vec<String>, place: &StartContext) 
 }
 
 /// A running program of a stand-in.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Unknown {
     Server(Page),
     /// With the name of its image.

@@ -9,7 +9,6 @@ use crate::{Input, Reaction, Step};
 use api::{ApiError, Filters, Node, NodeState, Request, Response, Task, TaskState};
 use os::net::{HttpRequest, HttpResponse};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 const SOCKET: &str = "/var/run/docker.sock";
 
@@ -20,7 +19,7 @@ const STYLE: &str = "\
     h2{margin:0;font-size:1rem}p{margin:.3rem 0;font-size:.8rem;overflow-wrap:anywhere}\
     .task{padding:.3rem;border:2px solid #4fd6c2}.up{color:#5be08f}.down{color:#ff9b91}";
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Visualizer {
     /// The line that a client gets which does not ask for HTML.
     plain: Page,
@@ -28,7 +27,7 @@ pub(crate) struct Visualizer {
 }
 
 /// A request that waits for the daemon: for the nodes first, and then for the tasks.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Waiting {
     question: u64,
     number: u64,

@@ -4,12 +4,11 @@ use super::front::{Route, Rules, TEXT, path_of, response};
 use crate::Input;
 use crate::program::Cx;
 use os::net::HttpRequest;
-use support::snapshot::{Load, Save};
 
 const USAGE: &str = "Usage of /whoami:\n  -name string\n    \tgive me a name\n  -port string\n    \
     \tgive me a port number (default \"80\")\n  -verbose\n    \tEnable verbose logging\n";
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Whoami {
     port: Option<u16>,
     name: String,

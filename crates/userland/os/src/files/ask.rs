@@ -1,10 +1,9 @@
 //! What a program asks about files that its host holds, and the answers.
 
 use super::{Content, Entry, Errno, Stat, absolute, matches, parts};
-use support::snapshot::{Load, Save};
 
 /// A question about files. Paths are absolute except where a `cwd` stands beside them.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileAsk {
     /// Answered by [`FileAnswer::Bytes`].
     Read(String),
@@ -106,7 +105,7 @@ impl FileAsk {
 }
 
 /// What a tool knows of the shell that runs it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caller {
     /// Name or number, perhaps with `:group`.
     pub user: String,
@@ -117,7 +116,7 @@ pub struct Caller {
 }
 
 /// The answer to a [`FileAsk`].
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileAnswer {
     Bytes(Content),
     Entry(Entry),

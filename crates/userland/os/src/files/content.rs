@@ -10,7 +10,7 @@ use support::Rc;
 /// Bytes of a whole piece.
 const PIECE: usize = 16 * 1024;
 
-/// Bytes that grow at their end. Saves and digests have them as one sequence.
+/// Bytes that grow at their end. They are serialized as one sequence.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Content {
     /// Of [`PIECE`] bytes each; the last may be shorter and is never empty.

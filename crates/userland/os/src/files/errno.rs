@@ -1,10 +1,9 @@
 //! The operating system's errors for files, with their texts.
 
 use std::fmt;
-use support::snapshot::{Load, Save};
 
 /// Why a file operation did not happen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Errno {
     /// Nothing of that name.
     NoEnt,

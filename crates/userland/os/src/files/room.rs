@@ -117,7 +117,7 @@ impl Entry {
     }
 }
 
-/// The entries of a directory by name. Saves and digests have the entries alone.
+/// The entries of a directory by name. Its weight is not serialized.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Dir {
     weight: Weight,

@@ -2,10 +2,9 @@
 
 use crate::env::Kind;
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 
 /// The purpose of a shell.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mode {
     /// A terminal's shell: its host edits lines and hands over whole ones ([`Input::Line`]).
     Lines,
@@ -30,7 +29,7 @@ pub enum Mode {
 }
 
 /// How a shell is started.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
     /// Which shell.
     pub kind: Kind,

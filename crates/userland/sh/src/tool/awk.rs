@@ -17,10 +17,9 @@ use api::Complaint;
 use parse::Parser;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 use value::{Number, ONE, Value, arithmetic, boolean};
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Expr {
     Number(Number),
     Text(String),
@@ -45,7 +44,7 @@ enum Expr {
     Call(String, Vec<Expr>),
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Statement {
     Print(Vec<Expr>),
     Printf(Vec<Expr>),
@@ -61,7 +60,7 @@ enum Statement {
     Continue,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Pattern {
     Begin,
     End,
@@ -72,7 +71,7 @@ enum Pattern {
 }
 
 /// An `awk` under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Awk {
     rules: Vec<(Pattern, Vec<Statement>)>,
     vars: BTreeMap<String, Value>,

@@ -27,7 +27,6 @@ use os::files::Errno;
 use os::{FileAnswer, FileAsk};
 use sort::{sorted, uniq_out};
 use std::collections::VecDeque;
-use support::snapshot::{Load, Save};
 
 /// What a filter takes of its input at once, and the pause after that. A real one is faster,
 /// but the page does the work here, and must still take Ctrl+C meanwhile.
@@ -37,7 +36,7 @@ const PIECE_US: u64 = 5_000;
 const BASE64_LINE: usize = 57;
 
 /// A filter under way.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Filter {
     kind: Kind,
     /// Files still to read; `-` is standard input.
@@ -60,7 +59,7 @@ pub(crate) struct Filter {
     followed: Vec<(String, u64)>,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum State {
     #[default]
     Fresh,

@@ -1,7 +1,6 @@
 //! How much work a program of `sed`, `awk` or `grep` may do before the page has its turn again.
 
 use std::cell::Cell;
-use support::snapshot::{Load, Save};
 
 /// Steps for one piece of input: about a tenth of a second.
 const STEPS: u64 = 3_000_000;
@@ -13,7 +12,7 @@ const LONGEST_LINE: usize = 1 << 19;
 const BYTES_A_STEP: usize = 4;
 
 /// Steps that are left. A step is a command, an operator, or a character that is compared.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Fuel(Cell<u64>);
 
 impl Default for Fuel {

@@ -18,7 +18,6 @@ use os::getopt::{Args, Opt};
 use os::options;
 use os::{FileAnswer, FileAsk};
 use serde_json::{Map, Value};
-use support::snapshot::{Load, Save};
 
 /// Bytes that are held before they are a whole value.
 const MAX_BYTES: usize = 4 << 20;
@@ -36,7 +35,7 @@ const USAGE: &str = "Usage:\tjq [options] <jq filter> [file...]\n\
 
 /// A `jq` under way. Its words are read anew at each event: their values may be floats, which no
 /// state holds.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Jq {
     /// Input that is not yet a whole value.
     held: Content,

@@ -16,7 +16,6 @@ use os::date::Civil;
 use os::{FileAnswer, FileAsk};
 use printf::printf_tool;
 pub(crate) use printf::{printf, unescape};
-use support::snapshot::{Load, Save};
 
 /// What `yes` and `seq` write at once, and the pause after that. Real ones are a thousand times as
 /// fast, but no terminal shows it, and whoever reads it here has to do real work for each line.
@@ -30,7 +29,7 @@ const YES_LINES: usize = 64;
 const MAX_EXPR_WORDS: usize = 200;
 
 /// One of these tools under way.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Misc {
     /// Says what it has to say at once.
     Plain,

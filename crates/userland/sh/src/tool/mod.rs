@@ -27,10 +27,9 @@ use super::step::{Answer, Ask};
 use api::{Complaint, Timestamp};
 use os::{Content, NetAnswer};
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// The input with which a tool goes on.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "an event is handed over once, and not stored")]
 pub(crate) enum Event {
     Start,
@@ -42,7 +41,7 @@ pub(crate) enum Event {
 }
 
 /// A tool's next wish.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Flow {
     Ask(Ask),
     /// A question with a limit: after `us` microseconds [`Answer::Timer`] comes instead.
@@ -128,7 +127,7 @@ impl Ctx<'_> {
 }
 
 /// A tool under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Tool {
     /// Works on files alone: one question. With its standard input so far, if it wants that.
     Files(Content),

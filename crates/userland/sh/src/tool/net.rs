@@ -15,11 +15,10 @@ use names::lookup;
 use netcat::Netcat;
 use os::NetAnswer;
 use ping::Ping;
-use support::snapshot::{Load, Save};
 use telnet::Telnet;
 
 /// One of these tools under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Net {
     Fetch(Box<Fetch>),
     Ping(Box<Ping>),

@@ -17,7 +17,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use os::getopt::{Args, Opt, Style};
 use os::{FileAnswer, FileAsk, options};
-use support::snapshot::{Load, Save};
 
 /// The options that no code names change nothing in the lab.
 const OPTIONS: &[Opt] = options! {
@@ -76,14 +75,14 @@ impl Command {
 }
 
 /// A result, for a file or for standard output.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Output {
     file: Option<String>,
     text: String,
 }
 
 /// `openssl` under way.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Openssl {
     /// The texts behind [`INPUTS`] so far. A file that is not named or not there has none.
     inputs: Vec<Option<String>>,

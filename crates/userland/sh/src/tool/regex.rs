@@ -10,7 +10,6 @@ use super::fuel::Fuel;
 use api::Complaint;
 pub(super) use parse::named;
 use std::cell::Cell;
-use support::snapshot::{Load, Save};
 
 /// Whose expressions are read. Only POSIX's have no escapes such as `\r`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,14 +21,14 @@ pub(crate) enum Syntax {
 }
 
 /// A compiled expression.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Regex {
     alternatives: Vec<Vec<Node>>,
     groups: u32,
     ignore_case: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 enum Node {
     Char(char),
     Any,

@@ -12,14 +12,13 @@ use api::Complaint;
 use os::Content;
 use os::getopt::{Args, Given, Opt};
 use os::options;
-use support::snapshot::{Load, Save};
 
 /// Bytes of the pattern space, the hold space, or a file that is edited in place.
 const MAX_BYTES: usize = super::files::MAX_INPUT;
 /// Where `l` breaks its lines.
 const WIDTH: usize = 70;
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Address {
     Line(u64),
     /// `first~step`
@@ -31,7 +30,7 @@ enum Address {
 }
 
 /// A part of the replacement of `s`.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Piece {
     Char(char),
     /// `&` is the group 0.
@@ -42,13 +41,13 @@ enum Piece {
     NextCase(Case),
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Case {
     Upper,
     Lower,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Act {
     Delete,
     DeleteFirst,
@@ -66,7 +65,7 @@ enum Act {
     Clear,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Verb {
     Plain(Act),
     Substitute {
@@ -93,7 +92,7 @@ enum Verb {
     },
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Command {
     from: Option<Address>,
     to: Option<Address>,
@@ -113,7 +112,7 @@ enum End {
 }
 
 /// A `sed` under way.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Sed {
     commands: Vec<Command>,
     silent: bool,

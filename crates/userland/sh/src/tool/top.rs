@@ -4,13 +4,12 @@ use super::{Ctx, Event, Flow};
 use crate::step::{Answer, Ask, Facts};
 use os::getopt::Args;
 use os::options;
-use support::snapshot::{Load, Save};
 
 /// Between two tables (busybox `top`).
 const PAUSE_US: u64 = 5_000_000;
 
 /// `top` under way.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Top {
     /// Tables shown.
     shown: u64,

@@ -3,13 +3,12 @@
 use super::misc::unescape;
 use super::{Ctx, Event, Flow};
 use crate::quote;
-use support::snapshot::{Load, Save};
 
 /// Bytes of input. All of it becomes one script.
 const MAX_BYTES: usize = 4 << 20;
 
 /// An `xargs` that still reads.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Xargs {
     read: Vec<u8>,
 }

@@ -3,7 +3,6 @@
 
 use super::progress::{Progress, Row};
 use api::{BuildWarning, Lines, StepEnd, Timestamp};
-use support::snapshot::{Load, Save};
 
 const BUILDER: &str = "docker:default";
 /// Rows of a block that is still drawn, and lines of output below a running step.
@@ -13,7 +12,7 @@ const NARROWEST: usize = 12;
 const RULE: &str = "--------------------";
 
 /// The Dockerfile.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Source {
     pub(super) name: String,
     pub(super) text: String,

@@ -10,7 +10,6 @@ use api::{
     ApiError, BuildItem, BuildOptions, BuildWarning, Item, Lines, PullItem, Request, Response,
     StepEnd, Timestamp,
 };
-use support::snapshot::{Load, Save};
 
 /// Milliseconds between two pictures on a terminal.
 const TICK_MS: u64 = 150;
@@ -20,7 +19,7 @@ const MAX_LINES: (usize, usize) = (10, 1_000);
 const LONGEST_LINE: usize = 4_096;
 
 /// How a build is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Manner {
     /// One block that is drawn again and again.
     Terminal,
@@ -31,7 +30,7 @@ pub(super) enum Manner {
 }
 
 /// A line of the display: a step, or a part of one.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Row {
     pub(super) name: String,
     pub(super) began: Timestamp,
@@ -53,7 +52,7 @@ impl Row {
 }
 
 /// A build under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Progress {
     manner: Manner,
     /// The requests that are still to be sent, the next one last. One with a title is one step.

@@ -4,13 +4,12 @@ use super::command::{self, Command, Operator, Side};
 use super::motion::{Motion, Span, Text};
 use super::{Asked, NORMAL, Nano, Vi};
 use std::ops::Range;
-use support::snapshot::{Load, Save};
 
 /// `p` makes no text longer than this, since a few keys with counts could fill the memory.
 const MAX_CHARS: usize = 1 << 20;
 
 /// What one command leaves for later ones.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Memory {
     /// What was deleted or yanked last.
     yanked: Vec<char>,

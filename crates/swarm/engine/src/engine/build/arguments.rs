@@ -2,7 +2,6 @@
 
 use crate::dockerfile::{MAX_CONFIG, weight};
 use api::{Complaint, Labels};
-use support::snapshot::{Load, Save};
 
 /// Programs get these without an `ARG`, also in small letters. They are no part of the history.
 const PROXIES: [&str; 4] = ["FTP_PROXY", "HTTPS_PROXY", "HTTP_PROXY", "NO_PROXY"];
@@ -21,7 +20,7 @@ fn is_proxy(name: &str) -> bool {
 }
 
 /// The variables of a classic build, and the proxies of any.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Arguments {
     /// Values from the command line.
     given: Labels,
@@ -104,7 +103,7 @@ impl Arguments {
 }
 
 /// The variables of one of BuildKit's stages. Of an `ARG` and an `ENV` the later one counts.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Variables {
     /// `NAME=value`.
     pub(super) env: Vec<String>,

@@ -8,7 +8,6 @@ use api::{CacheKind, CachePrune, CacheRecord, Complaint, Digest, Response, Times
 use litemap::LiteMap;
 use os::files::FileTree;
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// What the daemon can choose records by.
 const FILTERS: [&str; 4] = ["id", "type", "until", "unused-for"];
@@ -17,7 +16,7 @@ const NOT_MODELLED: [&str; 8] =
     ["description", "immutable", "inuse", "mutable", "parent", "parents", "private", "shared"];
 
 /// Something that a build has made or fetched.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Record {
     /// What a later build asks for. Of several records with one key, the newest counts.
     key: Digest,
@@ -56,7 +55,7 @@ impl Record {
 }
 
 /// The records by key and time.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::engine) struct Cache {
     records: LiteMap<Digest, Vec<Record>>,
 }

@@ -19,7 +19,6 @@ use api::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// The comment of each row that BuildKit adds to a history.
 pub(in crate::engine) const COMMENT: &str = "buildkit.dockerfile.v0";
@@ -31,7 +30,7 @@ const DENIED: &str = "pull access denied, repository does not exist or may requi
                       server message: insufficient_scope: authorization failed";
 
 /// Something that a build has to do.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Task {
     Read,
     /// A step that has nothing but its title.
@@ -60,7 +59,7 @@ pub(super) enum Task {
 }
 
 /// An image that has been found.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Base {
     pub(super) image: Rc<ImageData>,
     /// Its name, with the digest if a registry was asked.
@@ -70,7 +69,7 @@ pub(super) struct Base {
 }
 
 /// What a build has beside [`Build`] if BuildKit makes it.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Kit {
     pub(super) options: BuildKitOptions,
     /// The next one is the last.

@@ -39,7 +39,6 @@ use kit::Kit;
 use os::files::{Errno, FileTree};
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Numbers of a build's own calls have this bit set, beside twice the build's number.
 pub(super) const BUILD_CALLS: u64 = 1 << 62;
@@ -54,7 +53,7 @@ const MAX_HELD: usize = 256 << 10;
 pub(super) type Answer = Result<Response, ApiError>;
 
 /// What a build waits for.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Wait {
     /// The time for its next instruction.
     #[default]
@@ -77,7 +76,7 @@ enum Next {
 }
 
 /// The instruction that a build is at.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Current {
     instruction: Instruction,
     /// The image that it names has been pulled for it.
@@ -90,7 +89,7 @@ struct Current {
 }
 
 /// A stage, as far as it is built.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Stage {
     name: String,
     /// Absent: `scratch`.
@@ -103,7 +102,7 @@ struct Stage {
 }
 
 /// A build under way.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Build {
     /// The client's call.
     call: u64,

@@ -6,11 +6,10 @@ use super::step::check_platform;
 use crate::dockerfile::{Dockerfile, Expander, Instruction, Mistake, Reading, Style, at, suggest};
 use crate::registry::Reference;
 use api::{Complaint, Labels, Lines, Release};
-use support::snapshot::{Load, Save};
 use template::quote;
 
 /// Where files come from.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Origin {
     #[default]
     Context,
@@ -22,7 +21,7 @@ pub(super) enum Origin {
 }
 
 /// A `FROM` and the instructions behind it.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Section {
     pub(super) from: Instruction,
     pub(super) base: Origin,
@@ -32,7 +31,7 @@ pub(super) struct Section {
 }
 
 /// An image that the build needs.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Wanted {
     pub(super) written: String,
     /// With its registry and its tag.
@@ -41,7 +40,7 @@ pub(super) struct Wanted {
 }
 
 /// The stages of a file.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Outline {
     pub(super) escape: char,
     /// The arguments in front of the first `FROM`.

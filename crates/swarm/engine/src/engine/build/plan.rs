@@ -11,14 +11,13 @@ use crate::dockerfile::{
 use crate::registry::ImageConfig;
 use api::{Complaint, Labels, Release};
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 
 /// The folder from which a here-document with `#!` is run.
 const SCRIPTS: &str = "/dev/pipes";
 const MAX_MOUNTS: usize = 20;
 
 /// An instruction that is ready to be carried out.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Operation {
     /// With its variables filled in.
     pub(super) instruction: Instruction,

@@ -12,13 +12,12 @@ use api::{
 use litemap::LiteMap;
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Tries for a free generated name (moby `daemon/names.go`).
 const NAME_TRIES: u32 = 6;
 
 /// A container that is being made.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Create {
     pub(crate) call: u64,
     pub(crate) name: String,

@@ -25,7 +25,6 @@ use litemap::LiteMap;
 use os::files::{Entry, FileTree};
 use std::collections::BTreeSet;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Log lines kept for one container; older ones are forgotten.
 const LOG_LINES: usize = 5_000;
@@ -42,7 +41,7 @@ pub(crate) fn is_predefined(network: &str) -> bool {
 }
 
 /// The change that a container is going through.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Busy {
     /// Nothing.
     #[default]
@@ -56,7 +55,7 @@ pub(crate) enum Busy {
 }
 
 /// A running program: the main one of a container or one of an exec.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Process {
     /// The running program.
     pub(crate) app: App,
@@ -75,7 +74,7 @@ pub(crate) struct Process {
 }
 
 /// Somebody who waits for a container to end.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Waiter {
     /// `stop`: answered with `Done`, after the event.
     Stopped(u64),
@@ -99,7 +98,7 @@ pub(crate) enum Waiter {
 }
 
 /// A container.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Container {
     pub(crate) id: ContainerId,
     pub(crate) name: String,
@@ -160,7 +159,7 @@ pub(crate) struct Container {
 }
 
 /// A secret or config as a file of its container.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TaskFile {
     /// The id of the secret or config.
     pub(crate) id: String,

@@ -12,24 +12,20 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Deref;
 use support::Derived;
-use support::snapshot::{Load, Save};
 
 /// Changes that are remembered. A reader that is further behind looks at all containers.
 const REMEMBERED: usize = 32;
 
-/// A place in the row of an engine's changes to its containers. No save holds one.
+/// A place in the row of an engine's changes to its containers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Bookmark(u64);
 
 /// The containers by id.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
-#[serde(transparent)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::engine) struct Containers {
     all: BTreeMap<ContainerId, Container>,
-    #[serde(skip)]
     journal: Derived<Journal>,
-    /// It is made when somebody first asks, since no save holds it.
-    #[serde(skip)]
+    /// Built on first use.
     by_name: Derived<OnceCell<BTreeMap<String, ContainerId>>>,
 }
 

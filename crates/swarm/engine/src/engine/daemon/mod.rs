@@ -14,10 +14,9 @@ use super::container::{Busy, Container};
 use super::{Engine, Job, timing};
 use api::{ContainerId, ContainerStatusWord, Timestamp};
 use sim::Streams;
-use support::snapshot::{Load, Save};
 
 /// The state of dockerd.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Daemon {
     /// dockerd answers.
     Up,

@@ -5,10 +5,9 @@
 use super::directives::Directives;
 use super::unit::Unit;
 use crate::engine::Engine;
-use support::snapshot::{Load, Save};
 
 /// An address on which the daemon takes remote clients.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ApiListener {
     /// `0.0.0.0` stands for every address of the machine.
     pub address: String,
@@ -19,7 +18,7 @@ pub struct ApiListener {
 }
 
 /// Where a daemon takes clients.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Hosts {
     tcp: Vec<ApiListener>,
     lacks_socket: bool,

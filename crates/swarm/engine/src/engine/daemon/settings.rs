@@ -11,7 +11,6 @@ use crate::engine::container::log;
 use crate::engine::network::pools::Addressing;
 use crate::engine::network::{cidr, ip_number, mask};
 use api::{ApiError, ApiVersion, ErrorKind, HostConfig, Release};
-use support::snapshot::{Load, Save};
 
 pub(super) const FILE: &str = "/etc/docker/daemon.json";
 /// Registries on the machine itself need no TLS.
@@ -133,7 +132,7 @@ impl crate::engine::Engine {
 }
 
 /// The daemon's configuration.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Settings {
     /// Hosts with their ports, and subnets.
     insecure: Vec<String>,

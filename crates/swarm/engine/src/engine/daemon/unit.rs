@@ -7,7 +7,6 @@
 
 use crate::engine::Engine;
 use os::FileTree;
-use support::snapshot::{Load, Save};
 
 const FOLDER: &str = "/etc/systemd/system/docker.service.d";
 /// A copy of the unit here replaces the package's.
@@ -23,7 +22,7 @@ pub(super) const PACKAGED_TEXT: &str = "[Unit]\nDescription=Docker Application C
     [Install]\nWantedBy=multi-user.target\n";
 
 /// The unit as systemd has loaded it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Unit {
     /// The value of `DOCKER_MIN_API_VERSION`.
     pub(super) least_api: String,

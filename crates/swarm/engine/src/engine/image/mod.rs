@@ -20,13 +20,12 @@ use api::{
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// The image of a build's containers while it has none of its own: no files, no configuration.
 pub(super) const SCRATCH: &str = "sha256:";
 
 /// An image on this machine.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Image {
     pub(crate) data: Rc<ImageData>,
     /// `name:tag`, as people write it.

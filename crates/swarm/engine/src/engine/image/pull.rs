@@ -12,7 +12,6 @@ use os::NetAnswer;
 use serde_json::Value;
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// Layers fetched at the same time (`max-concurrent-downloads`).
 const AT_ONCE: usize = 3;
@@ -20,7 +19,7 @@ const AT_ONCE: usize = 3;
 const NEAR_LAYER_US: u64 = 250_000;
 
 /// What a pull waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::engine) enum Step {
     Tags,
     Manifest,
@@ -29,7 +28,7 @@ pub(in crate::engine) enum Step {
 }
 
 /// Where a layer stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum LayerState {
     Here,
     Waiting,
@@ -40,7 +39,7 @@ enum LayerState {
 }
 
 /// A pull under way.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Pull {
     talk: Talk,
     image: Rc<ImageData>,

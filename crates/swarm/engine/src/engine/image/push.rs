@@ -13,7 +13,6 @@ use apps::distribution::{MANIFEST, digest, indented};
 use os::{HttpResponse, NetAnswer};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
-use support::snapshot::{Load, Save};
 
 /// A layer is sent so often before the push is given up (`maxUploadAttempts`).
 const ATTEMPTS: u32 = 5;
@@ -24,7 +23,7 @@ const SPEED: u64 = 40;
 const FIRST_DELAY_US: u64 = 100_000;
 
 /// What a push waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::engine) enum Step {
     /// Whether the repository has the next blob.
     Has,

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use support::Rc;
 
-/// A save holds the images alone; a load makes the indexes again.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::engine) struct Images {
     all: LiteMap<Digest, Image>,
@@ -127,25 +126,5 @@ impl Images {
         let at =
             |index| self.all.get_indexed(index).filter(|(id, _)| id.to_string().starts_with(hex));
         at(first).filter(|_| at(first + 1).is_none()).map(|(_, image)| image)
-    }
-}
-
-support::if_snapshot! {
-    use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
-    impl Serialize for Images {
-        fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-            self.all.serialize(serializer)
-        }
-    }
-
-    impl<'de> Deserialize<'de> for Images {
-        fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-            let mut images = Self::default();
-            for (_, image) in LiteMap::<Digest, Image>::deserialize(deserializer)? {
-                images.insert(image);
-            }
-            Ok(images)
-        }
     }
 }

@@ -20,13 +20,12 @@ use os::{HttpRequest, HttpResponse, NetAnswer};
 use serde_json::Value;
 use sim::Streams;
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// The most results of a search.
 const MAX_HITS: u32 = 100;
 
 /// Why the daemon talks to a registry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::engine) enum Purpose {
     Pull,
     /// The digest alone.
@@ -42,7 +41,7 @@ pub(in crate::engine) enum Purpose {
 }
 
 /// What a conversation waits for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::engine) enum Step {
     Ping,
     Pull(super::pull::Step),
@@ -50,7 +49,7 @@ pub(in crate::engine) enum Step {
 }
 
 /// A conversation with a registry.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Talk {
     pub(in crate::engine) call: u64,
     /// That of the engine which talks.

@@ -9,10 +9,9 @@ use crate::engine::container::is_plain;
 use crate::engine::{Engine, no_such};
 use api::{ApiError, ContainerId, EndpointSettings, Request, Timestamp};
 use sim::Streams;
-use support::snapshot::{Load, Save};
 
 /// A place on a network of the swarm, as given.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Attachment {
     /// The network's id.
     pub(crate) network: String,
@@ -21,7 +20,7 @@ pub(crate) struct Attachment {
 }
 
 /// A place asked for, and not yet given.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Attaching {
     id: ContainerId,
     target: String,
@@ -30,7 +29,7 @@ pub(crate) struct Attaching {
 }
 
 /// The request that waits for the place.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(in crate::engine) enum Then {
     /// The container's start.
     Start { run: u32, calls: Vec<u64> },

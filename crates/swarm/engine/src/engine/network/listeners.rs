@@ -6,7 +6,6 @@
 
 use crate::engine::Engine;
 use api::{ContainerId, Protocol};
-use support::snapshot::{Load, Save};
 
 const SSH: u16 = 22;
 const GOSSIP: u16 = 7946;
@@ -14,7 +13,7 @@ const GOSSIP: u16 = 7946;
 const NFS: [u16; 2] = [111, 2049];
 
 /// What listens on the machine beside the engine.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Listeners {
     sshd: Vec<u16>,
     /// The address and port of a swarm's manager.

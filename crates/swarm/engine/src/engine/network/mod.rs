@@ -19,10 +19,9 @@ use api::{
 };
 use litemap::LiteMap;
 use sim::Streams;
-use support::snapshot::{Load, Save};
 
 /// A network that this engine knows.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Network {
     /// Without its containers, which are filled in when it is shown.
     pub(crate) resource: NetworkResource,

@@ -7,7 +7,6 @@ use super::{Network, cidr, ip_number, ip_text, mask, overlap};
 use crate::engine::Engine;
 use api::{ApiError, ErrorKind, IpamConfig, Release};
 use serde_json::Value;
-use support::snapshot::{Load, Save};
 
 /// A smaller subnet has no room for a gateway and a container.
 const LONGEST_MASK: u8 = 30;
@@ -20,7 +19,7 @@ const DEFAULT_POOLS: [Pool; 2] = [
 ];
 
 /// A row of subnets of one size.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Pool {
     first: u32,
     /// The length of each subnet's mask.
@@ -43,7 +42,7 @@ impl Pool {
 }
 
 /// What a daemon's settings say about the subnets of its bridges.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::engine) struct Addressing {
     /// Without any, the default ones count.
     pools: Vec<Pool>,

@@ -9,10 +9,9 @@
 use crate::engine::{Container, Engine, wording};
 use api::{ApiError, ContainerConfig, ContainerId, ErrorKind};
 use support::Rc;
-use support::snapshot::{Load, Save};
 
 /// A network namespace: the container that made it, and in which of its runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Namespace {
     pub(in crate::engine) owner: ContainerId,
     run: u32,

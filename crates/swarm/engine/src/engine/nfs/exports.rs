@@ -8,7 +8,6 @@ use crate::engine::Engine;
 use os::files::{Entry, absolute, is_within, matches};
 use os::net::Range;
 use std::net::Ipv4Addr;
-use support::snapshot::{Load, Save};
 
 /// The most exports of a server.
 const MAX: usize = 200;
@@ -21,7 +20,7 @@ const HARMLESS: &[&str] = &[
 ];
 
 /// A machine's server.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Server {
     /// Its unit is active.
     pub runs: bool,
@@ -30,7 +29,7 @@ pub struct Server {
 }
 
 /// A folder, and those who may mount it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Export {
     /// An absolute path.
     pub path: String,

@@ -29,7 +29,6 @@ pub(super) use volumes::Unmounted;
 use super::Engine;
 use api::{SECOND_US, Timestamp};
 use os::files::{Entry, FileTree};
-use support::snapshot::{Load, Save};
 
 /// The microseconds between two tries at mounting from a server that has not answered.
 pub const RETRY_US: u64 = 500_000;
@@ -37,7 +36,7 @@ pub const RETRY_US: u64 = 500_000;
 const BOOT_US: u64 = 90 * SECOND_US;
 
 /// A machine's part in NFS.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Nfs {
     /// `nfs-common` is installed.
     pub has_client: bool,
@@ -48,7 +47,7 @@ pub struct Nfs {
 }
 
 /// Who asks for a mount.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mounter {
     /// `mount`, which tries again for two minutes.
     Command,
@@ -59,7 +58,7 @@ pub enum Mounter {
 }
 
 /// What is to be mounted.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wish {
     /// The server's name or address.
     pub host: String,
@@ -74,7 +73,7 @@ pub struct Wish {
 }
 
 /// Why a server does not give a folder.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
     /// Its machine is off or cut off, or there is none.
     NoRoute,
@@ -91,7 +90,7 @@ pub enum Trouble {
 }
 
 /// A folder as its server has it.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Share {
     /// Its files.
     pub folder: Entry,
@@ -100,7 +99,7 @@ pub struct Share {
 }
 
 /// One mount.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
     /// What was asked for.
     pub wish: Wish,

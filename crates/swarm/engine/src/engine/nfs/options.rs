@@ -1,6 +1,5 @@
 //! The options of an NFS mount (nfs(5) and mount(8)).
 
-use support::snapshot::{Load, Save};
 
 /// Options that change nothing in the lab. Each may also have `no` before it.
 #[rustfmt::skip] // one name a line would fill a page
@@ -14,7 +13,7 @@ const HARMLESS: &[&str] = &[
 ];
 
 /// The version of the protocol.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Version {
     /// It first asks rpcbind and mountd, each on a port of its own.
     Three,
@@ -25,7 +24,7 @@ pub enum Version {
 }
 
 /// What the options of a mount come to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {
     /// `vers` or `nfsvers`.
     pub version: Version,

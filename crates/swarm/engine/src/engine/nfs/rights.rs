@@ -1,7 +1,6 @@
 //! Which changes of a client an NFS server takes, and how they join its folder.
 
 use os::files::{Dir, Entry, Errno, FileTree, Node};
-use support::snapshot::{Load, Save};
 
 /// The numbers of a user and a group.
 pub(in crate::engine) type Owner = (u32, u32);
@@ -9,7 +8,7 @@ pub(super) const ROOT: Owner = (0, 0);
 pub(super) const NOBODY: Owner = (65_534, 65_534);
 
 /// What an export allows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rights {
     pub(super) is_writable: bool,
     pub(super) squashes_root: bool,

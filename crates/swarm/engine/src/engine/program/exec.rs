@@ -9,13 +9,12 @@ use api::{
 use apps::Input;
 use os::files::Errno;
 use sim::Streams;
-use support::snapshot::{Load, Save};
 
 /// Output of a probe that is kept (moby `daemon/health.go`).
 const PROBE_OUTPUT: usize = 4096;
 
 /// A program run in a container beside its own.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Exec {
     pub(crate) container: ContainerId,
     pub(crate) config: ExecConfig,

@@ -8,10 +8,9 @@ use apps::Input;
 use os::users::User;
 use os::{Errno, FileAnswer, FileAsk};
 use sim::Streams;
-use support::snapshot::{Load, Save};
 
 /// A question that may have to wait for an NFS server.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Question {
     key: Key,
     /// A container that has started again has another process under the same key.

@@ -15,14 +15,13 @@ use api::{
 };
 use os::files::{FileTree, Node};
 use sim::Streams;
-use support::snapshot::{Load, Save};
 use view::Source;
 
 /// The label by which 29 marks a volume whose name nobody chose.
 const ANONYMOUS: &str = "com.docker.volume.anonymous";
 
 /// A volume with its files.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Volume {
     pub(crate) resource: VolumeResource,
     pub(crate) files: FileTree,

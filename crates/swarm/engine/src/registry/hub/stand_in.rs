@@ -7,10 +7,9 @@ use crate::registry::{ImageData, Reference};
 use api::{Digest, Release};
 use apps::unknown::{self, Behaviour};
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// The tags that somebody has named. All others serve.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::registry) struct StandIns {
     pub(in crate::registry) tags: BTreeMap<String, Behaviour>,
 }

@@ -11,7 +11,6 @@ use super::words::{line, split};
 use crate::data::run::among;
 use api::Complaint;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// Bytes that the keys of a server may take.
 const ROOM: u64 = 1 << 20;
@@ -19,7 +18,7 @@ const ROOM: u64 = 1 << 20;
 /// Bytes that a key or an item takes besides its text.
 const OVERHEAD: u64 = 48;
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::data) struct Keys {
     /// By [`full_name`].
     entries: BTreeMap<String, Entry>,
@@ -32,7 +31,7 @@ pub(in crate::data) struct Keys {
     saved: (u64, u64),
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Entry {
     stored: Stored,
     /// Milliseconds since 1970.

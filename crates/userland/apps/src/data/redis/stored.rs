@@ -4,12 +4,11 @@
 
 use super::command::{OnHash, OnList, OnSet, Typed};
 use super::value::Value;
-use support::snapshot::{Load, Save};
 
 pub(super) const WRONG_TYPE: &str =
     "WRONGTYPE Operation against a key holding the wrong kind of value";
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Stored {
     Text(String),
     List(Vec<String>),

@@ -40,7 +40,6 @@ use crate::program::Cx;
 use os::net::{HttpRequest, NetRequest};
 use scan::{Kind, Token};
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 use value::{Value, text, thing};
 
 /// Bytes of the longest file that is read. A compiled program holds its source in its mark.
@@ -58,7 +57,7 @@ const DEEPEST: u32 = 120;
 /// Entries of a journal.
 const ENTRIES: usize = 1000;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Language {
     #[default]
     Python,
@@ -72,7 +71,7 @@ pub(super) enum Language {
 }
 
 /// A source and how it was started.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Script {
     pub(super) language: Language,
     /// Of the language.
@@ -89,7 +88,7 @@ pub(super) struct Script {
 pub(super) type Variables = BTreeMap<String, String>;
 
 /// What a reading has done and been told, in order.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Journal {
     pub(super) entries: Vec<String>,
     /// Finished turns of an endless loop leave no entries, only the variables. The key is the

@@ -2,12 +2,11 @@
 
 use crate::program::Cx;
 use crate::web::nginx::expand;
-use support::snapshot::{Load, Save};
 
 /// Bytes of a configuration, before and after its variables are filled in.
 pub(super) const MAX_BYTES: usize = 256 << 10;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Global,
     Defaults,
@@ -48,7 +47,7 @@ impl Kind {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Line {
     pub(super) file: String,
     pub(super) number: usize,
@@ -80,7 +79,7 @@ impl Line {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Section {
     pub(super) kind: Kind,
     pub(super) heading: Line,
@@ -110,7 +109,7 @@ impl Section {
     }
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Config {
     pub(super) sections: Vec<Section>,
 }

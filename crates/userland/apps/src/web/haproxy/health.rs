@@ -8,7 +8,6 @@
 use crate::program::Cx;
 use api::Timestamp;
 use os::net::{HttpRequest, NetAnswer, NetRequest, reason};
-use support::snapshot::{Load, Save};
 
 /// A shorter `inter` would fill the lab's queue.
 pub(super) const LEAST_INTER_US: u64 = 100_000;
@@ -50,7 +49,7 @@ pub(super) fn stray_letter(word: &str) -> Option<char> {
 }
 
 /// The options of a server that concern its check.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Check {
     pub(super) is_on: bool,
     pub(super) inter_us: u64,
@@ -162,7 +161,7 @@ impl Outcome {
 }
 
 /// What HAProxy believes of a server.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Health {
     pub(super) is_up: bool,
     /// So many more checks in a row must say otherwise before HAProxy believes them.

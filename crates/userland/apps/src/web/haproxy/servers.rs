@@ -13,7 +13,6 @@ use crate::web::front::Upstream;
 use crate::web::names::{Resolver, by_libc, is_address};
 use api::{Complaint, Timestamp};
 use os::net::{NetAnswer, NetRequest};
-use support::snapshot::{Load, Save};
 
 const MAX_SERVERS: usize = 1_000;
 const MAX_CHECKED: usize = 200;
@@ -29,7 +28,7 @@ pub(super) const ALERT: &str = "[ALERT]    (1) : config : ";
 pub(super) const WARNING: &str = "[WARNING]  (1) : config : ";
 
 /// A method of `init-addr`.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Method {
     Last,
     Libc,
@@ -53,7 +52,7 @@ impl Method {
 }
 
 /// The options of `server` and `default-server` that the lab obeys.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Options {
     init_addr: Vec<Method>,
     resolvers: Option<String>,
@@ -86,7 +85,7 @@ impl Options {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Server {
     proxy: String,
     name: String,
@@ -261,7 +260,7 @@ impl Reader {
 }
 
 /// The servers of all proxies of a configuration.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Servers {
     all: Vec<Server>,
     resolver: Resolver,

@@ -20,7 +20,6 @@ use api::{SECOND_US, Timestamp};
 use login::{Failure, Login};
 use os::{FileTree, HttpRequest, HttpResponse, NetAnswer};
 use row::{Need, Outcome, Role, Software};
-use support::snapshot::{Load, Save};
 use table::SOFTWARE;
 
 /// An app gives a silent server so long.
@@ -42,7 +41,7 @@ pub(super) fn install(name: &str, version: &str, tree: &mut FileTree) -> bool {
 }
 
 /// A running app.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Hosted {
     /// Its place in the table, and that of its role.
     software: u8,
@@ -54,7 +53,7 @@ pub(crate) struct Hosted {
     open: Vec<Open>,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 enum Startup {
     /// It waits for the server of a need. The timer ends its patience.
     Asking {
@@ -69,7 +68,7 @@ enum Startup {
     Serving,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Attempt {
     /// The place of the need among those of the role.
     need: u8,
@@ -77,7 +76,7 @@ struct Attempt {
     has_created: bool,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Open {
     number: u64,
     request: HttpRequest,

@@ -6,7 +6,6 @@ use super::{arguments, is_packaged, review};
 use crate::web::findings::Findings;
 use api::Complaint;
 use os::files::{FileTree, absolute};
-use support::snapshot::{Load, Save};
 
 /// Blocks and included files within one another.
 const DEEPEST: usize = 20;
@@ -14,7 +13,7 @@ const DEEPEST: usize = 20;
 const MAX_BYTES: usize = 256 * 1024;
 
 /// A directive, with the block behind it.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Directive {
     pub(super) name: String,
     pub(super) args: Vec<String>,

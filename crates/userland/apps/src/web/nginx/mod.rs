@@ -33,7 +33,6 @@ use os::net::{HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use os::tls::{Certificate, Hello};
 use route::At;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 use upstreams::Upstreams;
 
 const MAIN: &str = include_str!("nginx.conf");
@@ -70,7 +69,7 @@ fn prefix(cx: &Cx<'_>) -> &'static str {
 }
 
 /// A name that is resolved at the start.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Wanted {
     host: String,
     /// What the log quotes if it is not found.
@@ -79,7 +78,7 @@ struct Wanted {
 }
 
 /// A configuration with the addresses of its upstreams.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Loaded {
     /// The block `http`.
     http: Directive,
@@ -93,7 +92,7 @@ struct Loaded {
     is_default_on_ipv6: bool,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Nginx {
     version: String,
     running: Option<Loaded>,

@@ -10,13 +10,12 @@ use os::pem::{Label, public_key};
 use os::tls::{Certificate, Hello};
 use os::{FileTree, HttpRequest, HttpResponse};
 use std::collections::{BTreeMap, BTreeSet};
-use support::snapshot::{Load, Save};
 
 /// A longer file is no certificate, and is not read.
 const MAX_BYTES: usize = 64 * 1024;
 
 /// The certificates as they were when the configuration was read, by the names of their files.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Certificates {
     by_file: BTreeMap<String, Certificate>,
 }

@@ -14,7 +14,6 @@ use crate::web::front::{TEXT, response};
 use os::tls::{Certificate, Hello, Intent, Issuer};
 use os::{HttpRequest, HttpResponse, NetAnswer, NetRequest};
 use serde_json::{Value, json};
-use support::snapshot::{Load, Save};
 
 const DIRECTORY: &str = "https://acme-v02.api.letsencrypt.org/directory";
 pub(super) const PATH: &str = "/.well-known/acme-challenge/";
@@ -27,7 +26,7 @@ const PRIVATE_ENDS: [&str; 10] =
 /// Domains at which Let's Encrypt takes no e-mail address (Boulder's `policy/pa.go`).
 const FORBIDDEN: [&str; 3] = ["example.com", "example.net", "example.org"];
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Resolver {
     pub(super) name: String,
     /// The settings below `acme`.
@@ -37,7 +36,7 @@ pub(super) struct Resolver {
 }
 
 /// A certificate that is being proven, name by name.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Order {
     names: Vec<String>,
     proven: usize,

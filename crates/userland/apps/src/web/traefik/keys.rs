@@ -4,7 +4,6 @@
 
 use api::{Complaint, Labels};
 use serde_json::{Map, Value};
-use support::snapshot::{Load, Save};
 
 const TABLE: &str = include_str!("keys.txt");
 
@@ -12,7 +11,7 @@ const TABLE: &str = include_str!("keys.txt");
 const MAX_KEYS: usize = 2_000;
 
 /// The major version. Version 1 has other options, which the lab does not check.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Major {
     One,
     Two,
@@ -32,7 +31,7 @@ pub(super) enum Part {
 }
 
 /// Keys with their values. Traefik's own words are in lower case, and chosen names as written.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Keys(pub(super) Labels);
 
 /// A key that the table has.

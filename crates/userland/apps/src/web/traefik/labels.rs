@@ -11,10 +11,9 @@ use crate::program::Cx;
 use crate::web::front::Upstream;
 use api::Complaint;
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// What all providers have declared, by whole names such as `site@swarm`.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Declared {
     pub(super) routers: BTreeMap<String, Keys>,
     pub(super) middlewares: BTreeMap<String, Keys>,
@@ -23,13 +22,13 @@ pub(super) struct Declared {
     pub(super) lines: Vec<Line>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Service {
     pub(super) keys: Keys,
     pub(super) servers: Vec<Server>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Server {
     pub(super) is_tls: bool,
     pub(super) place: Upstream,

@@ -7,12 +7,11 @@ use super::keys::{Keys, Major};
 use crate::program::Cx;
 use api::{Complaint, Note, Words};
 use os::date::Civil;
-use support::snapshot::{Load, Save};
 
 /// A log file that has grown past so many bytes is emptied.
 const MAX_KEPT: u64 = 256 << 10;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd)]
 pub(super) enum Level {
     Info,
     Warning,
@@ -21,7 +20,7 @@ pub(super) enum Level {
 }
 
 /// One line, without its time.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Line {
     level: Level,
     message: String,
@@ -104,7 +103,7 @@ impl Line {
 }
 
 /// Where lines go, and which of them.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Log {
     major: Major,
     least: Level,

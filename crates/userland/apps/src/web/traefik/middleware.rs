@@ -14,7 +14,6 @@ use crate::web::front::{TEXT, host_of, response};
 use api::Complaint;
 use os::net::{Headers, HttpRequest, HttpResponse, Range, reason};
 use sh::Regex;
-use support::snapshot::{Load, Save};
 
 /// The most middlewares of one router, with those of its chains.
 const MAX: usize = 100;
@@ -51,7 +50,7 @@ const VALUES: [(&str, &str); 6] = [
     ("accesscontrolexposeheaders", "Access-Control-Expose-Headers"),
 ];
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Middleware {
     BasicAuth {
         users: Vec<(String, String)>,

@@ -44,7 +44,6 @@ use os::net::{Headers, HttpRequest, HttpResponse, NetAnswer, NetRequest, Range};
 use os::tls::{Certificate, Hello};
 use provider::Provider;
 use routers::{Builder, Entry, OWN_ENTRY, Ready, Router};
-use support::snapshot::{Load, Save};
 use version::Version;
 
 /// The list of containers counts as fresh for so long, and a request waits as long for a new one.
@@ -57,7 +56,7 @@ const ROUND_US: u64 = 30_000_000;
 const FORWARDED: [&str; 5] =
     ["X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Port", "X-Forwarded-Proto", "X-Real-Ip"];
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Traefik {
     version: String,
     major: Major,

@@ -10,13 +10,12 @@ use api::{
     ApiVersion, Filters, Labels, NetworkId, Request, Response, ServiceId, TaskState, Timestamp,
 };
 use std::collections::BTreeMap;
-use support::snapshot::{Load, Save};
 
 /// A network's name, and an address on it.
 pub(super) type Attachment = (String, String);
 
 /// A task or a container that may have routers.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Item {
     /// The name of its service, or its own.
     pub(super) name: String,
@@ -29,7 +28,7 @@ pub(super) struct Item {
     pub(super) port: Option<u16>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Provider {
     /// `docker` or `swarm`: what stands behind the `@` of its routers.
     pub(super) name: String,
@@ -48,11 +47,10 @@ pub(super) struct Provider {
     round: Round,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Round {
     /// Numbers of the questions without an answer.
     open: Vec<u64>,
-    #[serde(with = "support::entries")]
     networks: BTreeMap<NetworkId, String>,
     /// The services whose tasks are wanted.
     services: Vec<(ServiceId, Item)>,

@@ -8,7 +8,6 @@ use super::rule::Rule;
 use super::values;
 use crate::program::Cx;
 use api::Complaint;
-use support::snapshot::{Load, Save};
 
 /// The priority of Traefik's own routers, which is above that of any label.
 const OWN_PRIORITY: i64 = i64::MAX - 1;
@@ -37,14 +36,14 @@ fn notes(ignored: &[&str], keys: &Keys, place: &str) -> Vec<Line> {
 }
 
 /// A port that Traefik listens on.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Entry {
     pub(super) name: String,
     pub(super) port: u16,
     pub(super) keys: Keys,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Router {
     /// Its whole name, such as `site@swarm`.
     pub(super) name: String,
@@ -56,7 +55,7 @@ pub(super) struct Router {
     pub(super) errors: Vec<String>,
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Ready {
     pub(super) rule: Rule,
     pub(super) priority: i64,

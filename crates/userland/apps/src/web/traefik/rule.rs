@@ -8,13 +8,12 @@ use api::{Complaint, Labels};
 use os::HttpRequest;
 use os::net::Range;
 use sh::Regex;
-use support::snapshot::{Load, Save};
 
 /// Brackets and negations that may lie inside each other.
 const DEEPEST: u32 = 100;
 
 /// Calls of functions, joined as in Go. `T` is one call.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Logic<T> {
     One(T),
     Not(Box<Self>),
@@ -25,7 +24,7 @@ pub(super) enum Logic<T> {
 /// A rule that is ready for requests.
 pub(super) type Rule = Logic<Test>;
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Test {
     Host(String),
     HostPattern(Regex),
@@ -36,7 +35,7 @@ pub(super) enum Test {
     Client(Range),
 }
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Match {
     Whole(String),
     Start(String),

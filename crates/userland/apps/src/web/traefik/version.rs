@@ -1,10 +1,9 @@
 //! Traefik's version, and what changes with it inside a major one.
 
 use api::ApiVersion;
-use support::snapshot::{Load, Save};
 
 /// The major, minor and patch number of a Traefik.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Version([u32; 3]);
 
 impl Version {

@@ -16,7 +16,6 @@ use crate::data::{redis_request, reply_text, sql_request};
 use crate::program::{Cx, Program};
 use crate::{Input, Reaction, made_up};
 use os::net::{HttpRequest, HttpResponse, NetAnswer, NetRequest};
-use support::snapshot::{Load, Save};
 
 const STYLE: &str = "\
     body{background:#f7f8f9;color:#254356;text-align:center}\
@@ -28,7 +27,7 @@ const STYLE: &str = "\
     .shares b{display:block;font-size:2.2rem}";
 
 /// One of the app's two pages.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Site {
     part: Part,
     /// The line that a client gets which does not ask for HTML.
@@ -36,14 +35,14 @@ pub(crate) struct Site {
     waiting: Vec<Waiting>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
     Vote,
     Result,
 }
 
 /// A request whose answer depends on a data server.
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 struct Waiting {
     question: u64,
     number: u64,

@@ -4,7 +4,6 @@ use super::{database, queue};
 use crate::Input;
 use crate::data::reply_text;
 use crate::program::{Cx, Program};
-use support::snapshot::{Load, Save};
 
 /// The pause after an empty queue or a failure, in microseconds.
 const PAUSE_US: u64 = 1_000_000;
@@ -12,7 +11,7 @@ const PAUSE_US: u64 = 1_000_000;
 const TABLE: &str = "CREATE TABLE IF NOT EXISTS votes \
     (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)";
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Worker {
     next: Question,
     /// A vote that has left the queue and is not in the database yet.
@@ -22,7 +21,7 @@ pub(crate) struct Worker {
 }
 
 /// What the worker asks next, or has just asked.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Question {
     #[default]
     Table,
@@ -34,7 +33,7 @@ enum Question {
     KeepAlive,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Vote {
     voter: String,
     choice: String,

@@ -2,13 +2,12 @@
 
 use api::Complaint;
 use std::borrow::Cow;
-use support::snapshot::{Load, Save};
 
 /// Millionths.
 pub(super) type Number = i128;
 pub(super) const ONE: Number = 1_000_000;
 
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Value {
     Number(Number),
     Text(String),

@@ -5,9 +5,8 @@ use super::settings::{Settings, known};
 use crate::tool::Ctx;
 use os::getopt::Args;
 use os::options;
-use support::snapshot::{Load, Save};
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Numbers {
     #[default]
     None,
@@ -17,7 +16,7 @@ enum Numbers {
     NotBlankIndented,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Shown {
     numbers: Numbers,
     squeeze: bool,

@@ -8,9 +8,8 @@ use super::settings::{Settings, known};
 use os::getopt::{Args, Opt};
 use os::options;
 use std::collections::VecDeque;
-use support::snapshot::{Load, Save};
 
-#[derive(Clone, Debug, PartialEq, Save, Load)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Grep {
     regex: Regex,
     invert: bool,

@@ -1,10 +1,9 @@
 //! The filters, each with its settings and its memory.
 
 use super::{Awk, Content, Grep, Sed, Shown};
-use support::snapshot::{Load, Save};
 
 /// Which filter, with its settings and memory.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) enum Kind {
     #[default]
     Cat,

@@ -24,7 +24,6 @@ use os::net::{HttpRequest, HttpResponse, LOOPBACK_V6, NetAnswer, NetRequest, rea
 use os::tls::Hello;
 use os::{FileAnswer, FileAsk};
 use std::collections::VecDeque;
-use support::snapshot::{Load, Save};
 
 /// What a sample's file takes to come.
 const SAMPLE_US: u64 = 200_000;
@@ -33,7 +32,7 @@ const SAMPLE_US: u64 = 200_000;
 const FOLLOWS: u8 = 20;
 
 /// `curl` and `wget`.
-#[derive(Clone, Debug, Default, PartialEq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Fetch {
     urls: VecDeque<String>,
     silent: bool,

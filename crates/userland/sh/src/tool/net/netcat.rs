@@ -9,14 +9,13 @@ use os::getopt::Args;
 use os::{NetAnswer, NetRequest, options};
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
-use support::snapshot::{Load, Save};
 
 /// Without `-w`, a UDP port that has not refused for so long counts as open.
 const UDP_TEST_US: u64 = 3_000_000;
 /// The ports of one scan.
 const MAX_PORTS: usize = 1_024;
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Netcat {
     host: String,
     /// The host as messages name it, with its address once that is known.

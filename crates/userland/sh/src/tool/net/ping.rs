@@ -7,10 +7,9 @@ use api::Timestamp;
 use os::getopt::Args;
 use os::net::{NO_ROUTE_US, NetAnswer, NetRequest, Range};
 use os::options;
-use support::snapshot::{Load, Save};
 
 /// `ping`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Ping {
     host: String,
     /// Who answers: asked for once.
@@ -32,7 +31,7 @@ pub(crate) struct Ping {
 }
 
 /// Packets that wait for an ARP reply from their destination, which does not come.
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 struct Queued {
     address: String,
     /// The address from which the error will come.

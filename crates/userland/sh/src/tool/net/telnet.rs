@@ -7,11 +7,10 @@ use super::{connect_error, only_connects, tried_address};
 use crate::step::{Answer, Ask};
 use crate::tool::{Ctx, Event, Flow};
 use os::{NetAnswer, NetRequest};
-use support::snapshot::{Load, Save};
 
 const USUAL_PORT: u16 = 23;
 
-#[derive(Clone, Debug, PartialEq, Eq, Save, Load)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Telnet {
     Resolving,
     /// A name from `/etc/hosts` shows its address only with the connection's outcome.
