@@ -24,8 +24,6 @@ pub mod dockerfile;
 pub mod engine;
 pub mod names;
 pub mod registry;
-#[cfg(test)]
-mod testing;
 
 pub use agent::{Agent, EndpointRecord};
 pub use apps;

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use support::Rc;
 
-
 use crate::{Entry, Id, Index, Log, Payload, Term};
 
 /// A change of membership; one is in force before the next may be proposed.

@@ -2,7 +2,6 @@
 
 use support::Rc;
 
-
 use crate::{Entry, Id, Message, Snapshot};
 
 /// A member's wishes, each list in order. The disk is written already.

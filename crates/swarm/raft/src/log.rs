@@ -7,7 +7,6 @@
 use std::collections::VecDeque;
 use support::Rc;
 
-
 use crate::{ConfChange, Index, Term};
 
 const CHUNK: Index = 128;

@@ -2,7 +2,6 @@
 
 use support::Rc;
 
-
 use crate::{Entry, Index, Snapshot, Term};
 
 /// One message. Sender and receiver are on the envelope, which the network owns.

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use support::Rc;
 
-
 use crate::quorum::{VoteResult, vote_result};
 use crate::{
     Body, ConfChange, Disk, Dropped, Effects, Entry, Id, Index, Membership, Message, Payload,

@@ -2,7 +2,6 @@
 
 use std::collections::VecDeque;
 
-
 use crate::Index;
 
 /// How entries are sent to a member.

@@ -1,4 +1,6 @@
 //! The lessons' pages say where they belong, and hold nothing that a learner has to find out.
+//!
+//! This test changes the language of its process, so it is a program of its own.
 
 use course::pages::{WITH_PAGES, bare};
 use lesson::Lesson;

@@ -93,7 +93,7 @@ pub(super) fn check() -> Result<Vec<Finding>> {
 }
 
 /// The files of the checkout: those that git tracks or would add. Without git, all files count.
-pub(super) fn listed(root: &Path) -> Result<Vec<String>> {
+pub(crate) fn listed(root: &Path) -> Result<Vec<String>> {
     let mut git = Command::new("git");
     git.current_dir(root);
     git.args(["ls-files", "--cached", "--others", "--exclude-standard", "-z"]);
@@ -277,7 +277,7 @@ mod tests {
         for (name, text, refused) in [
             ("crates/teaching/lesson/src/playthrough/mod.rs", call, 0),
             ("crates/runner/src/real/class.rs", call, 0),
-            ("crates/runner/tests/notes.rs", call, 0),
+            ("crates/runner/tests/integration/notes.rs", call, 0),
             ("a/src/tests.rs", call, 0),
             ("a/src/b.rs", "mod tests {\n    player.observe(&desk, &[]);", 0),
             ("a/src/b.rs", "chronicle.observe(lab);", 0),

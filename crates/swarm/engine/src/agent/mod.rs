@@ -32,8 +32,6 @@ mod logs;
 mod networks;
 mod session;
 mod spec;
-#[cfg(test)]
-mod tests;
 mod worker;
 mod workers;
 
@@ -190,6 +188,11 @@ impl Agent {
     /// Task of a container by name or id, for pictures: (task, container) of all that have one.
     pub fn containers(&self) -> impl Iterator<Item = (TaskId, api::ContainerId)> {
         self.workers.iter().filter_map(|(id, worker)| Some((*id, worker.container?)))
+    }
+
+    /// The status of each of its tasks, which the manager may not have received yet.
+    pub fn statuses(&self) -> impl Iterator<Item = (TaskId, &api::TaskStatus)> {
+        self.workers.iter().map(|(id, worker)| (*id, &worker.status))
     }
 
     /// A message of the dispatcher.

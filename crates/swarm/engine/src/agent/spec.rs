@@ -252,3 +252,36 @@ pub(super) fn context(task: &Task, node: NodeId, description: &NodeDescription) 
         "Task": { "ID": task.id.as_str(), "Name": task.name(), "Slot": slot },
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn mounts_of_a_task_are_checked_before_the_engine_sees_them() {
+        let check = |kind, source: &str, target: &str| {
+            let mount = api::Mount {
+                kind,
+                source: source.into(),
+                target: target.into(),
+                ..Default::default()
+            };
+            check_mounts(&[mount]).err().unwrap_or_default()
+        };
+        use api::MountKind::{Bind, Volume};
+        assert_eq!(check(Bind, "/a", "/x"), "");
+        assert_eq!(
+            check(Bind, "rel", "/x"),
+            "invalid bind mount source, must be an absolute path: rel"
+        );
+        assert_eq!(check(Bind, "", "/x"), "invalid bind mount source, must be an absolute path: ");
+        assert_eq!(
+            check(Volume, "v", "rel"),
+            "invalid mount target, must be an absolute path: rel"
+        );
+        assert_eq!(
+            check(Volume, "/v", "/x"),
+            "invalid volume mount source, must not be an absolute path: /v"
+        );
+    }
+}

@@ -34,8 +34,6 @@ mod requests;
 mod steer;
 mod streams;
 mod swarm;
-#[cfg(test)]
-mod tests;
 mod timing;
 mod volume;
 mod wording;
@@ -61,8 +59,6 @@ use api::{
 };
 use litemap::LiteMap;
 use os::files::FileTree;
-#[cfg(test)]
-use os::net::HttpRequest;
 use os::net::NetRequest;
 use sim::{Streams, Use};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

@@ -1,4 +1,4 @@
-//! What the player tells only to this crate. `tests/coach` has what a learner can see.
+//! What the player tells only to this crate. `tests/integration/coach` has what students see.
 
 use super::Player;
 use super::script::ready_workbench;

@@ -123,27 +123,3 @@ impl Engine {
         Some(ids)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::REMEMBERED;
-    use crate::testing::{Bench, config};
-    use api::ContainerId;
-
-    #[test]
-    fn a_reader_hears_of_the_changed_containers_or_that_it_is_too_far_behind() {
-        let mut bench = Bench::with(&["alpine"]);
-        bench.create("old", config("alpine", &["true"]));
-        let read = bench.engine.bookmark();
-        assert_eq!(bench.engine.changed_since(read), Some(Vec::new()));
-        let new = ContainerId::parse(&bench.run("new", config("alpine", &["sleep", "9"])));
-        assert_eq!(bench.engine.changed_since(read), new.map(|id| vec![id]));
-        for number in 0..REMEMBERED {
-            bench.create(&format!("c{number}"), config("alpine", &["true"]));
-        }
-        assert_eq!(bench.engine.changed_since(read), None);
-        let read = bench.engine.bookmark();
-        bench.engine.power_off();
-        assert_eq!(bench.engine.changed_since(read), None);
-    }
-}

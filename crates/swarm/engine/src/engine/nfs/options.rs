@@ -1,6 +1,5 @@
 //! The options of an NFS mount (nfs(5) and mount(8)).
 
-
 /// Options that change nothing in the lab. Each may also have `no` before it.
 #[rustfmt::skip] // one name a line would fill a page
 const HARMLESS: &[&str] = &[

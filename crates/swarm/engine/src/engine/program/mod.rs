@@ -6,8 +6,6 @@ mod kernel_files;
 mod lock;
 pub(super) mod processes;
 mod serve;
-#[cfg(test)]
-mod tests;
 mod top;
 
 use super::{Engine, Job, Key};

@@ -1,0 +1,16 @@
+//! The tests of `enxame`, as teachers and operators use it.
+
+mod authors;
+mod class;
+mod common;
+mod exam;
+mod grade;
+mod grade_report;
+mod guides;
+mod notes;
+mod real;
+mod recovery;
+mod scorm;
+mod teach;
+mod translations;
+mod verdicts;

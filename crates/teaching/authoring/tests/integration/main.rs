@@ -1,0 +1,6 @@
+//! The tests of the authors' tools.
+
+mod edition;
+mod recorder;
+mod validation;
+mod verdicts;

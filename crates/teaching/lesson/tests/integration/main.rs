@@ -1,0 +1,7 @@
+//! The tests of lessons, through the crate's public items.
+
+mod coach;
+mod player;
+mod rehearsal;
+mod releases;
+mod stored;
