@@ -21,6 +21,8 @@ pub struct Folder {
     translations: BTreeMap<String, OnceLock<Option<String>>>,
     /// Each former name of a lesson with today's, both without their ending.
     renamed: BTreeMap<String, String>,
+    /// The files of [`Self::lessons`]. Finding them reads every header.
+    order: OnceLock<Vec<String>>,
 }
 
 impl Folder {
@@ -66,7 +68,7 @@ impl Folder {
         }
         let released = Released::all(sources.get(editions::RELEASES).map_or("", String::as_str))?;
         let sources = differences::applied(sources, &released);
-        Ok(Self { sources, released, translations, renamed })
+        Ok(Self { sources, released, translations, renamed, order: OnceLock::new() })
     }
 
     /// The files, with those of earlier releases whole.
@@ -115,17 +117,20 @@ impl Folder {
     /// The lessons without their translations: those of the course in its order, then the others.
     #[must_use]
     pub fn lessons(&self) -> Vec<(&str, &str)> {
-        let is_lesson = |(name, text): &(&str, &str)| {
+        let order = self.order.get_or_init(|| self.ordered_files());
+        order.iter().map(|name| (name.as_str(), self.sources[name].as_str())).collect()
+    }
+
+    fn ordered_files(&self) -> Vec<String> {
+        let is_lesson = |(name, text): &(&String, &String)| {
             !name.trim_end_matches(".md").contains(['.', '/']) && field(text, "id").is_some()
         };
-        let all = self.sources.iter().map(|(name, text)| (name.as_str(), text.as_str()));
-        let mut all: Vec<_> = all.filter(is_lesson).collect();
+        let lessons = self.sources.iter().filter(is_lesson);
+        let mut files = Vec::from_iter(lessons.map(|(name, _)| name.clone()));
         // A route links to a lesson too, so its place is that of the last link.
         let order = self.text(FILE).unwrap_or_default();
-        all.sort_by_cached_key(|(name, _)| {
-            order.rfind(&format!("]({name})")).unwrap_or(usize::MAX)
-        });
-        all
+        files.sort_by_cached_key(|name| order.rfind(&format!("]({name})")).unwrap_or(usize::MAX));
+        files
     }
 }
 

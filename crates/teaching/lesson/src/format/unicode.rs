@@ -1,14 +1,14 @@
 //! Unicode normalization. In wasm the JavaScript engine does it, so its tables are not downloaded.
 
 #[cfg(not(target_arch = "wasm32"))]
-use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 /// A text as a keyboard types it (NFC). macOS stores each accent behind its letter.
 #[must_use]
 pub fn composed(text: &str) -> String {
     cfg_select! {
         target_arch = "wasm32" => js_sys::JsString::from(text).normalize("NFC").into(),
-        _ => text.nfc().collect(),
+        _ => if is_nfc(text) { text.to_owned() } else { text.nfc().collect() },
     }
 }
 
