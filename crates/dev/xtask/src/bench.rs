@@ -18,7 +18,8 @@ pub(crate) fn command(flags: &flags::Bench) -> Result<()> {
 fn native(names: &[&str]) -> Command {
     let mut command = cargo();
     command.args(["run", "--profile=speed", "--package", "enxame-runner", "--bin", "enxame", "--"]);
-    command.arg("bench").args(names);
+    // Users have the allocator's own settings, not those of `.cargo/config.toml`.
+    command.arg("bench").args(names).env("GLIBC_TUNABLES", "");
     command
 }
 

@@ -171,9 +171,6 @@ const COMMON: &str = "support";
 /// Any tests may name it.
 const FOR_TESTS: &str = "test-support";
 
-/// Only tests name it and it is not published, so it has no version.
-const FUZZ: &str = "fuzz";
-
 /// The tables leave this out of the names of our packages.
 const PREFIX: &str = "enxame-";
 
@@ -260,7 +257,7 @@ fn direct(Package { name, dependencies, .. }: &Package, findings: &mut Vec<Findi
             let text = format!("must not know {other}; it may know: {}", allowed.join(" "));
             findings.push(Finding::error(name, text));
         }
-        if ours.is_some_and(|ours| ours != FUZZ) && !dependency.req.starts_with('=') {
+        if ours.is_some() && !dependency.req.starts_with('=') {
             let text = format!("must name the exact version of {other}, for `cargo package`");
             findings.push(Finding::error(name, text));
         }

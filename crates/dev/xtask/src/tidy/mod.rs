@@ -10,11 +10,14 @@ mod layers;
 mod lesson;
 mod links;
 mod named_files;
+mod optimised;
 mod page;
 mod paths;
 mod release;
 
 use anyhow::{Result, bail};
+
+pub(crate) use files::listed;
 
 /// One thing found.
 pub(crate) struct Finding {
@@ -53,7 +56,8 @@ fn findings() -> Result<Vec<Finding>> {
     findings.extend(links::check()?);
     findings.extend(release::check()?);
     findings.extend(dependencies::check()?);
-    let listed = files::listed(&crate::common::root())?;
+    findings.extend(optimised::check()?);
+    let listed = listed(&crate::common::root())?;
     findings.extend(images::check(&listed)?);
     findings.extend(page::check(&listed)?);
     findings.extend(lesson::LAYERS.check(&listed)?);
