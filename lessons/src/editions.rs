@@ -107,6 +107,11 @@ impl Folder {
         self.released.iter().filter(|it| self.found(it).is_none())
     }
 
+    /// Like [`Self::missing`], without making the texts of the other releases.
+    pub fn missing_of(&self, release: &str) -> impl Iterator<Item = &Released> {
+        self.released.iter().filter(move |it| it.release == release && self.found(it).is_none())
+    }
+
     /// The released texts that no work can ask for, because no lesson has their name or lists it
     /// in its `formerly:`.
     pub fn orphans(&self) -> impl Iterator<Item = &Released> {

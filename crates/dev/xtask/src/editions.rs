@@ -7,15 +7,15 @@
 //! rewritten. If `translate` makes something else of the same files, the command builds the
 //! release's own program, and keeps the affected translations whole. No test reads git.
 
-use std::fs;
 use std::path::PathBuf;
+use std::{fs, mem};
 
 use anyhow::{Context, Result, bail, ensure};
 use course::editions::{EDITIONS, RELEASES, Released};
 use course::{Folder, Sources};
 use locale::Language;
 
-use crate::common::{cargo, git, root, run, target_dir};
+use crate::common::{cargo, git, root, run, say, target_dir};
 
 /// Gives the files of a release, by its commit.
 type Source<'s> = &'s dyn Fn(&str) -> Result<Folder>;
@@ -31,7 +31,10 @@ struct Past<'s> {
 /// `cargo xtask editions [--add COMMIT]`
 pub(crate) fn command(new: Option<&str>) -> Result<()> {
     let past = Past {
-        lessons: &|release| Ok(Folder::read(&checkout(release)?.join("lessons"))?),
+        lessons: &|release| {
+            let files = checkout(release, &["lessons", ":!lessons/edicoes"])?;
+            Ok(Folder::read(&files.join("lessons"))?)
+        },
         translations: &translations,
     };
     let path = root().join("lessons");
@@ -86,9 +89,17 @@ fn kept(sources: Sources, past: &Past<'_>) -> Result<Sources> {
     let releases = Vec::from_iter(releases.into_iter().map(str::to_owned));
     // An older release uses the files of the newer ones.
     for release in releases.iter().rev() {
-        for source in [past.lessons, past.translations] {
-            folder = completed(folder, release, source)?;
+        // A restored original can break a translation that today's files still made, so this goes
+        // on until nothing more is restored. Only then is a build worth its minutes.
+        let mut missing = missing_files(&folder, release);
+        loop {
+            folder = completed(folder, release, past.lessons)?;
+            let before = mem::replace(&mut missing, missing_files(&folder, release));
+            if missing.iter().all(|file| before.contains(file)) {
+                break;
+            }
         }
+        folder = completed(folder, release, past.translations)?;
     }
     if let Some(lost) = folder.missing().next() {
         bail!("{} of {} is not the text that lessons/{RELEASES} lists", lost.file, lost.release);
@@ -100,9 +111,13 @@ fn kept(sources: Sources, past: &Past<'_>) -> Result<Sources> {
     Ok(sources)
 }
 
+fn missing_files(folder: &Folder, release: &str) -> Vec<String> {
+    folder.missing_of(release).map(|text| text.file.clone()).collect()
+}
+
 /// The folder with those files of `source` that belong to the release's missing texts.
 fn completed(folder: Folder, release: &str, source: Source<'_>) -> Result<Folder> {
-    let missing: Vec<_> = folder.missing().filter(|it| it.release == release).collect();
+    let missing: Vec<_> = folder.missing_of(release).collect();
     if missing.is_empty() {
         return Ok(folder);
     }
@@ -119,12 +134,12 @@ fn completed(folder: Folder, release: &str, source: Source<'_>) -> Result<Folder
     Ok(Folder::new(sources)?)
 }
 
-/// Puts the files of a release into a folder of their own.
-pub(crate) fn checkout(release: &str) -> Result<PathBuf> {
+/// Puts some paths of a release into a folder of their own.
+fn checkout(release: &str, paths: &[&str]) -> Result<PathBuf> {
     let folder = target_dir().join("releases").join(release);
     fs::create_dir_all(&folder)?;
     let tree = format!("--work-tree={}", folder.display());
-    git(&[&tree, "restore", "--source", release, "--", "."]).with_context(|| {
+    git(&[&[&tree, "restore", "--source", release, "--"], paths].concat()).with_context(|| {
         format!("git cannot give {release}; a shallow clone needs `git fetch --unshallow` first")
     })?;
     Ok(folder)
@@ -132,7 +147,8 @@ pub(crate) fn checkout(release: &str) -> Result<PathBuf> {
 
 /// Builds the release's own commands, and has them write its translations.
 fn translations(release: &str) -> Result<Folder> {
-    let folder = checkout(release)?;
+    say(&format!("building {release}, whose own program writes its translations; minutes"));
+    let folder = checkout(release, &["."])?;
     let page = folder.join("target/translations");
     fs::create_dir_all(page.join("lessons"))?;
     let mut subcommand = cargo();
@@ -239,6 +255,17 @@ mod tests {
         let sources = released("As it was written then.\n");
         assert_eq!(files(&sources), ["a.en.md"]);
         assert_eq!(english(&sources), ["As it was written then."; 2]);
+    }
+
+    #[test]
+    fn a_new_original_with_the_same_translation_builds_no_release() {
+        let mut sources = released("");
+        sources.extend(course("a", "Um par.", "Two."));
+        let translations = |release: &str| bail!("{release} was built");
+        let sources = with_past("", |past| {
+            kept(sources, &Past { lessons: past.lessons, translations: &translations }).unwrap()
+        });
+        assert_eq!(files(&sources), ["a.md", "en/a.txt"]);
     }
 
     #[test]
