@@ -1,6 +1,6 @@
 //! A teacher hands files to the page: a lesson from Notepad, a file for a machine, a class's works.
 
-use crate::{offered, open, run};
+use crate::{open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -58,7 +58,7 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.wait_for_text(".hurdle", "o que faltou para 1 aluno")?;
     journey.keep_downloads()?;
     journey.click("[data-class=csv]")?;
-    let csv = offered(&journey)?;
+    let csv = journey.offered_text()?;
     ensure!(csv.contains("Ana;Três nós;1;1;") && csv.contains("Beto;Três nós;0;1;"), "{csv}");
 
     let with_key = ana.replace("\"name\":\"Ana\"", "\"name\":\"Davi\",\"key\":\"26\"");

@@ -68,7 +68,7 @@ fn the_work_travels_by_link_and_by_file() -> Result<()> {
     journey.wait_until("'offline' in document.documentElement.dataset")?;
     journey.click("[data-menu=share]")?;
     journey.click("[data-share=file]")?;
-    let file = crate::offered(&journey)?;
+    let file = journey.offered_text()?;
     journey.click("[data-menu=share]")?;
     journey.click("[data-share=link]")?;
     journey.wait_until("!!document.querySelector('[data-link]')")?;
@@ -171,7 +171,7 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &format!("Ana Lima{ENTER}"))?;
-    let file = crate::offered(&journey)?;
+    let file = journey.offered_text()?;
     let all: serde_json::Value = serde_json::from_str(&file)?;
     let names: Vec<_> =
         all["works"].as_array().into_iter().flatten().map(|it| &it["name"]).collect();
@@ -201,7 +201,7 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &ENTER.to_string())?;
-    let again = crate::offered(&journey)?;
+    let again = journey.offered_text()?;
     for lesson in ["servico-e-convergencia", "remover-gerente"] {
         ensure!(again.contains(&format!(r#""lesson":"{lesson}.md""#)), "{lesson} is missing");
     }

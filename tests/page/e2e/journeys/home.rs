@@ -1,6 +1,6 @@
 //! The way through the course: its home, its routes, its end and the certificate.
 
-use crate::{in_view, offered, open};
+use crate::{in_view, open};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER, TAB};
@@ -154,7 +154,7 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     journey.see("[data-again='projeto-do-zero.md']")?;
     journey.keep_downloads()?;
     journey.click("[data-opens=down]")?;
-    ensure!(offered(&journey)?.contains("services:"), "the learner's folder lacks its stack");
+    ensure!(journey.offered_text()?.contains("services:"), "the learner's folder lacks its stack");
     journey.click("[data-certificate]")?;
     journey.wait_for_text(".certificate", "Projeto final")?;
     journey.type_into("[data-certify] input", &format!("Ana Lúcia{ENTER}"))?;
@@ -167,14 +167,14 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     let code = journey.text(".certificate h3")?;
     journey.keep_downloads()?;
     journey.click("[data-proof]")?;
-    let work_file = offered(&journey)?;
+    let work_file = journey.offered_text()?;
     open(&journey, "?cluster=1 machine")?;
     journey.teachers_tool("class")?;
     journey.drop_file("ana.json", work_file.as_bytes())?;
     journey.see("[data-class=certificates]")?;
     journey.keep_downloads()?;
     journey.click("[data-class=certificates]")?;
-    ensure!(offered(&journey)?.contains(&code), "the teacher's sheet lacks {code}");
+    ensure!(journey.offered_text()?.contains(&code), "the teacher's sheet lacks {code}");
     Ok(())
 }
 

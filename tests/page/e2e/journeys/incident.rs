@@ -37,9 +37,10 @@ fn a_real_incidents_slow_checks_do_not_wait_for_the_answer() -> Result<()> {
     let journey = Journey::start()?;
     journey.open_lesson("plantao-pedidos-vespera-de-feriado.md")?;
     journey.see("[data-show-choices]")?;
+    // The draw puts the wrong port in a variable or in a label, and this repairs both.
     let fix = "sed -i '/N8N_PORT/d; s/server.port=.*/server.port=5678/' $f; \
         docker stack deploy -c $f ${f%.yml}";
-    run(&journey, &format!("f=$(grep -l N8N_PORT *.yml); {fix}"), "Updating service")?;
+    run(&journey, &format!("f=$(grep -l n8nio *.yml); {fix}"), "Updating service")?;
     journey.see("[data-due] .choice")
 }
 

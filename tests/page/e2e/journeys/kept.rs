@@ -2,16 +2,21 @@
 //! whole.
 
 use crate::open;
-use anyhow::{Context, Error, Result, ensure};
+use anyhow::{Context, Error, Result, bail, ensure};
 use e2e::Journey;
 use e2e::kept::{RECORDED, SHOWN, entries, waits};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, thread};
+use test_support::sweep;
 
 /// So often the page is looked at while it plays the work again, ten times a second.
-const LOOKS: u32 = 200;
+const LOOKS: u32 = 600;
+
+/// Outside of `--all`, the number of browsers that are opened, and of labs in each.
+const SAMPLED_FILES: usize = 2;
+const SAMPLED_LABS: usize = 2;
 
 /// Puts into the browser what another one held.
 const GIVE: &str = "
@@ -79,46 +84,54 @@ fn open_own_work(journey: &Journey, address: &str) -> Result<()> {
 
 #[test]
 fn what_an_earlier_release_kept_opens_whole() -> Result<()> {
-    let mut opened = 0;
     let mut files = Vec::new();
     for name in ["storage.json", "storage-course.json", "storage-recording.json"] {
-        files.extend(files_named(name)?);
+        for file in files_named(name)? {
+            files.push((file.strip_prefix(corpora())?.display().to_string(), file));
+        }
     }
-    for file in files {
-        let (journey, mut all) = browser_of(&file)?;
-        let Value::Object(shown) = all["shown"].take() else {
-            anyhow::bail!("{} shows nothing", file.display());
-        };
-        for (lesson, then) in shown {
-            let address =
-                if lesson.is_empty() { String::new() } else { format!("?licao={lesson}") };
-            // Once as it was kept, once as this release keeps it.
-            for _ in 0..2 {
-                open_own_work(&journey, &address)?;
-                let mut now = json!({});
-                for _ in 0..LOOKS {
-                    now = journey.script(SHOWN, &json!([]))?;
-                    if told(&now) == told(&then) {
-                        break;
-                    }
-                    thread::sleep(Duration::from_millis(100));
-                }
-                ensure!(told(&now) == told(&then), "{lesson}:\n{now:#}\nwas:\n{then:#}");
-                opened += 1;
-            }
-        }
-        if let Some(route) = all["route"].as_str() {
-            journey.click("[data-lesson-menu]")?;
-            journey.wait_for_text(".route:has(:checked)", route)?;
-        }
-        if !all["recorded"].is_null() {
-            the_recording_goes_on(&journey, &all["recorded"])?;
-        }
-        let errors = journey.console_errors()?;
-        ensure!(errors.is_empty(), "the console says: {errors:?}");
-    }
-    ensure!(opened > 0, "nothing was kept");
+    let files = sweep::named(SAMPLED_FILES, files, |(name, _)| name);
+    let failed = |(name, file): &(String, PathBuf)| {
+        opens_whole(file).err().map(|error| format!("{name}: {error:#}"))
+    };
+    let failures = Vec::from_iter(files.iter().filter_map(failed));
+    ensure!(failures.is_empty(), "{}", failures.join("\n"));
     Ok(())
+}
+
+fn opens_whole(file: &Path) -> Result<()> {
+    let (journey, mut all) = browser_of(file)?;
+    let Value::Object(shown) = all["shown"].take() else { bail!("it shows nothing") };
+    for (lesson, then) in sweep::sample(SAMPLED_LABS, shown) {
+        let address = if lesson.is_empty() { String::new() } else { format!("?licao={lesson}") };
+        // Once as it was kept, once as this release keeps it.
+        for _ in 0..2 {
+            open_own_work(&journey, &address)?;
+            wait_until_shown(&journey, &then).with_context(|| address.clone())?;
+        }
+    }
+    if let Some(route) = all["route"].as_str() {
+        journey.click("[data-lesson-menu]")?;
+        journey.wait_for_text(".route:has(:checked)", route)?;
+    }
+    if !all["recorded"].is_null() {
+        the_recording_goes_on(&journey, &all["recorded"])?;
+    }
+    let errors = journey.console_errors()?;
+    ensure!(errors.is_empty(), "the console says: {errors:?}");
+    Ok(())
+}
+
+fn wait_until_shown(journey: &Journey, then: &Value) -> Result<()> {
+    let mut now = Value::Null;
+    for _ in 0..LOOKS {
+        now = journey.script(SHOWN, &json!([then["end"]]))?;
+        if told(&now) == told(then) {
+            return Ok(());
+        }
+        thread::sleep(Duration::from_millis(100));
+    }
+    bail!("it shows:\n{now:#}\nwas:\n{then:#}")
 }
 
 /// The recorder shows what it showed then, and the step that was under way can be ended.

@@ -167,13 +167,6 @@ fn typed(kept: &str) -> String {
     acts.filter_map(|act| act.split(r#""text":""#).nth(1)?.split('"').next()).collect()
 }
 
-/// The text of the file that was offered last.
-fn offered(journey: &Journey) -> Result<String> {
-    journey.wait_until("!!window.offered")?;
-    let text = journey.script("return window.offered.text()", &json!([]))?;
-    text.as_str().map(str::to_owned).context("no file was offered")
-}
-
 /// A file of `tests/lessons/teacher`.
 fn teachers_file(name: &str) -> Result<String> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/teacher/");

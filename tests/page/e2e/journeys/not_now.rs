@@ -2,7 +2,7 @@
 //! when it can be read again. And files are opened with a button.
 
 use crate::settings::FILL;
-use crate::{offered, open, run, typed};
+use crate::{open, run, typed};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER};
@@ -45,7 +45,7 @@ fn all(journey: &Journey) -> Result<String> {
     journey.click("[data-all-works] input")?;
     journey.chord(&[CONTROL, 'a'])?;
     journey.keys(&format!("Ana{ENTER}"))?;
-    offered(journey)
+    journey.offered_text()
 }
 
 #[test]
@@ -197,7 +197,7 @@ fn a_file_is_opened_with_a_button() -> Result<()> {
     journey.wait_for_text("[data-how-long]", "7 dias")?;
     journey.click("[data-share=file]")?;
     let file = env::temp_dir().join(format!("enxame-{}.json", process::id()));
-    fs::write(&file, offered(&journey)?)?;
+    fs::write(&file, journey.offered_text()?)?;
 
     journey.script("localStorage.clear()", &json!([]))?;
     open(&journey, crate::FIRST_SERVICE)?;

@@ -1,7 +1,7 @@
 //! A teacher makes her course and hands it out in three ways; a student sits its exam, and she
 //! grades it. Her files are in `tests/lessons/course`.
 
-use crate::{go_on, offered, open, run};
+use crate::{go_on, open, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
@@ -67,7 +67,7 @@ fn a_course_in_one_file_opens_from_a_disk() -> Result<()> {
     let journey = teacher()?;
     journey.press("[data-build=file]:enabled")?;
     let file = scratch("course-file")?.join("curso.html");
-    fs::write(&file, offered(&journey)?)?;
+    fs::write(&file, journey.offered_text()?)?;
     journey.open_file(&file)?;
     is_her_course(&journey)
 }
@@ -133,7 +133,7 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     ana.reload()?;
     ana.keep_downloads()?;
     ana.press("[data-lesson-finished] [data-all-works] [type=submit]")?;
-    let work = offered(&ana)?;
+    let work = ana.offered_text()?;
     ensure!(!work.contains("SEGREDO") && !work.contains("--constraint-rm"), "{work}");
 
     teacher.teachers_tool("class")?;
@@ -144,7 +144,7 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     has_no_barrier(&teacher)?;
     ensure!(!teacher.text(".class")?.contains('⚠'), "{}", teacher.text(".class")?);
     teacher.export_for_moodle("10")?;
-    let sheet = offered(&teacher)?;
+    let sheet = teacher.offered_text()?;
     ensure!(sheet.ends_with("ana@example.org,Ana Lima,0.0,5.0\r\n"), "{sheet}");
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! A teacher records an exercise without typing a check. Then she tries it as a student, first in a
 //! wrong way and then in a right one that is not her own.
 
-use crate::{in_view, offered, open, run};
+use crate::{in_view, open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::key::ENTER;
@@ -109,7 +109,7 @@ fn a_workers_error_is_recorded() -> Result<()> {
     journey.keep_downloads()?;
     press(&journey, "hand-out")?;
     journey.press("[data-hand-out=file]")?;
-    let text = offered(&journey)?;
+    let text = journey.offered_text()?;
     ensure!(text.contains("id: so-o-gerente") && text.contains("Liste os nós"), "{text}");
     journey.wait_until("document.querySelector('[data-link]')?.value.includes('#l1.')")
 }
@@ -224,7 +224,7 @@ fn a_saved_lesson_is_changed_and_the_recording_before_it_stays() -> Result<()> {
     journey.keep_downloads()?;
     press(&journey, "hand-out")?;
     journey.press("[data-hand-out=file]")?;
-    let text = offered(&journey)?;
+    let text = journey.offered_text()?;
     let lost = Vec::from_iter(by_hand.lines().filter(|line| !text.contains(line)));
     ensure!(lost == ["## 2. Copie", "## 3. Apague"] && text.contains("create extra"), "{text}");
     journey.click("dialog [data-close]")?;

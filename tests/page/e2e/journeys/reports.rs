@@ -1,7 +1,7 @@
 //! A wrong answer and a crash each become a report that its person sends, and whose link replays.
 
 use crate::something_broke::BREAKS;
-use crate::{FIRST_SERVICE, more, offered, open, run};
+use crate::{FIRST_SERVICE, more, open, run};
 use ::course::project;
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
@@ -55,7 +55,7 @@ fn an_answer_is_reported_as_the_person_has_edited_it() -> Result<()> {
     ensure!(edited.contains("a & b") && !edited.contains("#v1."), "{edited}");
     journey.keep_downloads()?;
     journey.click("[name=download]")?;
-    ensure!(offered(&journey)? == edited);
+    ensure!(journey.offered_text()? == edited);
     journey.click("[name=issue]")?;
     ensure!(value(&journey, "sent")? == edited);
 

@@ -2,7 +2,7 @@
 //! and in a stand-in for Moodle.
 
 use crate::own_course::scratch;
-use crate::{kept, offered, run};
+use crate::{kept, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use e2e::scorm::{
@@ -91,7 +91,7 @@ fn download_all(student: &Journey) -> Result<String> {
     student.see("[data-all-works]")?;
     student.keep_downloads()?;
     student.click("[data-all-works] [type=submit]")?;
-    offered(student)
+    student.offered_text()
 }
 
 /// The spreadsheet that a teacher gets for these files.
@@ -107,7 +107,7 @@ pub(crate) fn graded(teacher: &Journey, files: &[(&str, &str)]) -> Result<String
     teacher.drop_on("body", &works)?;
     teacher.keep_downloads()?;
     teacher.press("[data-class=csv]")?;
-    offered(teacher)
+    teacher.offered_text()
 }
 
 /// Puts the clock of each simulator that starts from now on an hour ahead.

@@ -1,6 +1,6 @@
 //! The page as somebody else wants it: in English, dark, still; and where the browser has no room.
 
-use crate::{offered, open, run, typed};
+use crate::{open, run, typed};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -54,7 +54,10 @@ fn without_room_it_says_so_and_goes_on() -> Result<()> {
     journey.wait_until("!!document.querySelector('[data-saved=false]')")?;
     journey.keep_downloads()?;
     journey.click("[data-way-out]")?;
-    ensure!(typed(&offered(&journey)?).contains("sem lugar"), "the file lacks what was not kept");
+    ensure!(
+        typed(&journey.offered_text()?).contains("sem lugar"),
+        "the file lacks what was not kept"
+    );
 
     // There is room again: all of it is kept.
     let free = "Object.keys(localStorage).filter(k => k.startsWith('other')) \

@@ -1,7 +1,7 @@
 //! Kept work that cannot be read, and a program that breaks down: both are said, and nothing that
 //! was kept is lost.
 
-use crate::{offered, run, typed};
+use crate::{run, typed};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
 use serde_json::json;
@@ -23,7 +23,7 @@ fn kept_work_that_cannot_be_read_is_set_aside_and_offered() -> Result<()> {
     ensure!(!journey.text("[role=log]")?.contains("antes"), "the lab is not a new one");
     journey.keep_downloads()?;
     journey.click("[data-notice] [data-do]")?;
-    let file = offered(&journey)?;
+    let file = journey.offered_text()?;
     ensure!(file.contains(GARBAGE), "the file holds {file}");
     ensure!(
         typed(&file).contains("antes"),
@@ -64,7 +64,7 @@ fn a_program_that_breaks_down_says_so_and_offers_what_was_kept() -> Result<()> {
         ensure!(text.contains("unreachable") && !text.contains("alheio"), "it says: {text}");
         journey.keep_downloads()?;
         journey.click(".crash button")?;
-        let file = offered(&journey)?;
+        let file = journey.offered_text()?;
         ensure!(typed(&file).contains("guardado"), "the file holds {file}");
         journey.script(BREAKS, &json!([in_promise]))?;
         journey.wait_until("document.querySelectorAll('.crash').length === 1")?;

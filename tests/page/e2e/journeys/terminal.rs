@@ -118,10 +118,11 @@ fn a_laptop_shows_eleven_rows_and_the_buttons_take_none() -> Result<()> {
     in_view(&journey, ".col")
 }
 
-/// The headings and words of folded tables that stand on more than one line.
+/// The headings and words of folded tables that stand on more than one line. A `tight` table would
+/// not fit otherwise, so it may break a heading between its words.
 const BROKEN: &str = "const broken = []; \
     for (const cell of document.querySelectorAll('.folded .cell')) { \
-        const whole = cell.parentElement.rowIndex ? /\\S+/g : /.+/g; \
+        const whole = cell.parentElement.rowIndex || cell.closest('.tight') ? /\\S+/g : /.+/g; \
         const texts = document.createTreeWalker(cell, NodeFilter.SHOW_TEXT); \
         while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(whole)) { \
             const range = new Range(); \

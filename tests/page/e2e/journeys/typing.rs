@@ -201,7 +201,7 @@ fn a_long_line_is_deleted_at_once_and_a_long_paste_is_asked_about() -> Result<()
     journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.click("[data-share=file]")?;
-    let bytes = crate::offered(&journey)?.len();
+    let bytes = journey.offered_text()?.len();
     ensure!(bytes < 110_000, "the work has {bytes} bytes");
 
     journey.reload()?;

@@ -98,7 +98,7 @@ fn edits_survive_a_reload_an_undo_and_a_link() -> Result<()> {
     journey.see("[data-saved-file=true]")?;
     journey.keep_downloads()?;
     journey.activate("[data-download-file]")?;
-    ensure!(crate::offered(&journey)?.trim_end() == "um dois", "the download is another text");
+    ensure!(journey.offered_text()?.trim_end() == "um dois", "the download is another text");
 
     // The editor's undo leaves the lab alone, and Escape lets Tab out of it.
     journey.keys(&TAB.to_string())?;

@@ -5,13 +5,16 @@ use std::path::Path;
 use std::{fs, io};
 
 /// What the page shows of a lesson: its step, the commands that failed, the last lines that Docker
-/// printed. What the page itself says below an error does not count.
+/// printed. What the page itself says below an error does not count. A release may add notes, so
+/// a note counts only if it is among the lines of the optional argument.
 pub const SHOWN: &str = "
     const blocks = [...document.querySelectorAll('.block')];
     const failed = blocks.filter((b) => !['0', '', null].includes(b.getAttribute('data-exit')));
     const log = document.querySelector('[role=log]').innerText.split('\\n');
     const own = [...document.querySelectorAll('[data-meaning], [data-error-page]')]
         .map((e) => e.innerText);
+    const notes = [...document.querySelectorAll('[role=log] [data-note]')].map((e) => e.innerText);
+    own.push(...notes.filter((note) => !arguments[0]?.includes(note)));
     return {
         step: document.querySelector('[data-current-step]')?.dataset.currentStep ?? null,
         failed: failed.map((b) => b.innerText.split('\\n')[1] ?? ''),

@@ -3,7 +3,7 @@
 
 mod scenes;
 
-use crate::{go_on, offered, open, run, scorm};
+use crate::{go_on, open, run, scorm};
 use anyhow::{Context, Result, bail, ensure};
 use e2e::kept::term_file;
 use e2e::key::ENTER;
@@ -58,10 +58,10 @@ fn press_and_take(teacher: &Journey, buttons: &str, place: u64) -> Result<Option
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("handed-out").join(&name);
     Ok(Some(match name.rsplit('.').next().unwrap_or_default() {
         ending if NO_LESSON.contains(&ending) => return Ok(None),
-        "md" | "json" => Offer::File { name, text: offered(teacher)? },
+        "md" | "json" => Offer::File { name, text: teacher.offered_text()? },
         "html" => {
             fs::create_dir_all(path.with_file_name(""))?;
-            fs::write(&path, offered(teacher)?)?;
+            fs::write(&path, teacher.offered_text()?)?;
             Offer::Document(path)
         }
         "zip" => teacher.unpack_offered(&path).map(|()| Offer::Site(path))?,
@@ -171,7 +171,7 @@ fn hand_in(student: &Journey, name: &str) -> Result<String> {
         student.script("delete window.offered", &json!([]))?;
         student.click(INCLUDE)?;
     }
-    offered(student)
+    student.offered_text()
 }
 
 /// How a lesson is finished, and the files that its teacher needs besides her browser.

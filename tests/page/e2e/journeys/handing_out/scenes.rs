@@ -137,7 +137,7 @@ fn two_lessons_with_one_id_stay_two() -> Result<()> {
     scorm::graded(&teacher, &[("ana.json", &file), ("a.md", &first), ("b.md", &second)])?;
     teacher.press("[data-choice=separate]")?;
     teacher.export_for_moodle("100")?;
-    let sheet = crate::offered(&teacher)?;
+    let sheet = teacher.offered_text()?;
     let expected = "Redes A (0-100),Redes B (0-100)\r\n,Ana Lima,100.0,0.0\r\n";
     ensure!(sheet.ends_with(expected), "{sheet}");
     Ok(())

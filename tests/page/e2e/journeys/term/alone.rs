@@ -1,7 +1,7 @@
 //! One student, with two devices, two tabs and a teacher who changes her course.
 
 use super::{ANA, Teacher, bring, download_all, enter, go_home, open_list, sign, solve, study};
-use crate::{offered, open, scorm};
+use crate::{open, scorm};
 use anyhow::{Result, ensure};
 use e2e::kept::term_file;
 use e2e::{Journey, Speed};
@@ -125,7 +125,7 @@ fn a_forgotten_tab_takes_nothing_and_each_attempt_can_be_downloaded_and_deleted(
     ensure!(barriers.is_empty(), "{barriers:?}");
     device.script("delete window.offered", &json!([]))?;
     device.press(&format!("{best} [data-custody=download]"))?;
-    teacher.counts(&offered(&device)?, [3, 0])?;
+    teacher.counts(&device.offered_text()?, [3, 0])?;
     for lack in ["só 1 de 3", "sem trabalho para entregar"] {
         let counting = if device.has(best)? { best } else { "[data-work]" };
         device.press(&format!("{counting} summary"))?;

@@ -3,7 +3,7 @@
 mod alone;
 mod shared;
 
-use crate::{go_on, offered, open, scorm};
+use crate::{go_on, open, scorm};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::kept::term_file;
@@ -90,7 +90,7 @@ impl Teacher {
         }
         self.browser.script("delete window.offered", &json!([]))?;
         self.browser.press("[data-class=csv]:enabled")?;
-        offered(&self.browser)
+        self.browser.offered_text()
     }
 
     /// The student's home shows these steps as ready, and the teacher counts them.
@@ -145,7 +145,7 @@ fn sign(device: &Journey, [name, key]: Student, button: &str) -> Result<()> {
 
 fn download_all(device: &Journey, student: Student) -> Result<String> {
     sign(device, student, "[type=submit]")?;
-    offered(device)
+    device.offered_text()
 }
 
 fn bring(device: &Journey, file: &str) -> Result<()> {

@@ -1,7 +1,7 @@
 //! Two students at one computer.
 
 use super::{ANA, BRUNO, Teacher, bring, download_all, go_home, open_list, sign, solve, study};
-use crate::{in_view, kept, offered};
+use crate::{in_view, kept};
 use anyhow::{Result, ensure};
 use e2e::Journey;
 use e2e::kept::waits;
@@ -59,7 +59,7 @@ fn the_next_student_begins_empty_and_the_first_returns_and_leaves() -> Result<()
     change_student(&school, "[data-reply=become]")?;
     let everything = || school.script(&waits("return shelf.everything()"), &json!([]));
     sign(&school, ANA, "[data-leave]")?;
-    teacher.counts(&offered(&school)?, [3, 0])?;
+    teacher.counts(&school.offered_text()?, [3, 0])?;
     ensure!(everything()?.to_string().contains("Redes A"), "it went before she confirmed");
     school.press("[data-reply=leave]")?;
     school.press("[data-who=new]")?;

@@ -78,7 +78,9 @@ fn open_free_lab(journey: &Journey) -> Result<()> {
     journey.type_into("#prompt", &format!("pwd{ENTER}"))?;
     journey.see("[data-ways]")?;
     let report = json!({ "lacks": ["tools", "lessons"], "percent": 40, "obstacle": "network" });
-    journey.script("offlineSign.show(arguments[0])", &json!([report])).map(drop)
+    // The published page would replace this report when its own copy is complete.
+    let show = "offlineSign.show(arguments[0]); offlineSign.show = () => {}";
+    journey.script(show, &json!([report])).map(drop)
 }
 
 fn look_at_all(journey: &Journey, popups: &[Popup], window: Window) -> Result<Vec<Finding>> {
