@@ -30,6 +30,12 @@ xflags::xflags! {
             repeated --skip stage: String
             /// Runs every case, and all end-to-end tests on the published build.
             optional --all
+            /// Runs only this part of --all.
+            repeated --part part: String
+            /// Skips the parts that have passed on the same files.
+            optional --resume
+            /// Tests this published build instead of making one.
+            optional --page folder: PathBuf
             /// Selects another sample of each large suite. The default is 0.
             optional --seed seed: usize
             /// Uses the files changed since this commit, as `check` does.
@@ -38,6 +44,11 @@ xflags::xflags! {
             optional --program program: String
             /// Runs only the tests or lessons whose names contain this text.
             optional --only text: String
+        }
+        /// Lists the parts of `test --all`.
+        cmd parts {
+            /// Prints them for a workflow.
+            optional --json
         }
         /// Builds the page as a static site for any web server.
         cmd dist {

@@ -45,6 +45,7 @@ fn subcommand(subcommand: XtaskCmd) -> Result<()> {
         XtaskCmd::Serve(flags) => serve::command(&flags),
         XtaskCmd::Check(flags) => test::check::command(&flags),
         XtaskCmd::Test(flags) => test::command(flags),
+        XtaskCmd::Parts(flags) => test::parts::command(&flags),
         XtaskCmd::Dist(_)
         | XtaskCmd::Size(_)
         | XtaskCmd::Figures(_)

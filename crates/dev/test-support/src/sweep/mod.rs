@@ -4,15 +4,18 @@
 //! |---|---|---|
 //! | `cargo xtask check` | five | a tenth of their number |
 //! | `cargo test` | all | a fixed number |
-//! | `cargo xtask test --all` | all | all |
+//! | `cargo xtask test --all` | all | all, or a [`Shard`] of them |
 //!
 //! **Invariant:** a tier plays every case that the tier before it plays. So `cargo test` repeats a
 //! failure of `check`, and no sample can fail when `--all` passes.
 
 pub mod budget;
+mod shard;
 
 use std::path::Path;
 use std::{env, fs};
+
+pub use shard::Shard;
 
 // Through these variables `cargo xtask` tells a test what to play.
 const TIER: &str = "ENXAME_TIER";
@@ -94,7 +97,7 @@ impl Sweep {
         match self.tier {
             Tier::Check => self.run_of(count.div_ceil(10), count, cases),
             Tier::Test => self.run_of(count, count, cases),
-            Tier::All => cases,
+            Tier::All => Shard::asked().select(cases),
         }
     }
 

@@ -1,5 +1,4 @@
-//! The published page builds and clippy checks while other stages run, because the tests leave a
-//! processor idle for minutes.
+//! Clippy checks while other stages run, because the tests leave a processor idle for minutes.
 
 use std::fs::{self, File};
 use std::path::PathBuf;

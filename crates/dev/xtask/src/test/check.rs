@@ -17,7 +17,7 @@ use crate::workspace::{Kind, Package, Workspace};
 /// Files outside of any package, by the beginning of their paths, and the packages that read them
 /// in their tests. A file that has no row here, and lies in no package, may concern them all.
 const READERS: [(&str, &[&str]); 9] = [
-    ("tests/docker/", &["enxame-harness", "enxame-docker", "enxame-cases", "enxame-lesson"]),
+    ("tests/docker/", &["enxame-harness", "enxame-docker", "enxame-scenarios", "enxame-lesson"]),
     ("tests/hostile/", &["enxame-harness"]),
     ("tests/lessons/", &["enxame-harness", "enxame-runner"]),
     ("tests/page/", &[]),

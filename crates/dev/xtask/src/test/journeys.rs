@@ -1,6 +1,6 @@
-//! The stage `journeys`: the built page in real browsers.
+//! The stages `journeys`, `firefox` and `webkit`: the built page in real browsers.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Result, ensure};
@@ -9,12 +9,12 @@ use test_support::sweep::Tier;
 use super::programs::JOURNEYS;
 use super::stage::{Done, counted};
 use super::{Run, changed};
-use crate::common::{output, say};
+use crate::common::output;
 use crate::{page, setup};
 
 /// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
-/// the page's safety. A journey that once failed only in `--all` joins them.
-const MAIN: [&str; 17] = [
+/// the page's safety. A journey that found a fault of the page only in `--all` joins them.
+const MAIN: [&str; 18] = [
     "first_lesson::",
     "deployed_by_mouse",
     "a_crashing_service_shows_its_cause",
@@ -22,6 +22,7 @@ const MAIN: [&str; 17] = [
     "when_the_simulator_is_late",
     "back_forward",
     "edits_survive",
+    "what_an_earlier_release_kept",
     "a_link_opens_in_its_edition",
     "a_lesson_is_written_and_proven",
     "a_workers_error_is_recorded",
@@ -93,35 +94,59 @@ const IN_WEBKIT: [&str; 10] = [
     "safari::",
 ];
 
-/// The journeys of this run.
-pub(super) fn all(run: &Run) -> Result<Done> {
-    let listed = output(run.command(JOURNEYS)?.args(["--list", "--format=terse"]))?;
-    let all = Vec::from_iter(listed.lines().filter_map(|line| line.strip_suffix(": test")));
-    for text in [&MAIN[..], &NEED_PUBLISHED, &IN_FIREFOX, &IN_WEBKIT].concat() {
-        ensure!(!among(&all, &[text]).is_empty(), "a list names `{text}`, which no journey has");
-    }
-    let names = chosen(run, all)?;
+/// The stage `journeys`.
+pub(super) fn chromium(run: &Run) -> Result<Done> {
+    let listed = listed(run)?;
+    let names = run.shard().select(chosen(run, &listed)?);
     ensure!(!names.is_empty(), "no journey has that name");
-    let is_whole = run.sweep.tier == Tier::All;
-    let is_published = is_whole
+    let is_published = run.sweep.tier == Tier::All
         || run.published_page.get().is_some()
         || !among(&names, &NEED_PUBLISHED).is_empty();
     let page = if is_published { run.published_page()? } else { run.local_page()? };
-    let mut played = vec![in_chromium(run, page, &names)];
-    if is_whole {
-        played.push(in_other(run, page, &among(&names, &IN_FIREFOX), "FIREFOX", setup::firefox));
-        played.push(in_other(
-            run,
-            page,
-            &among(&names, &IN_WEBKIT),
-            "WEBKIT_DRIVER",
-            setup::webkit,
-        ));
+    let browser = setup::browser()?;
+    let mut command = command(run, page)?;
+    command.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
+    command.env("ENXAME_AXE", setup::axe()?).env("ENXAME_SCORM", setup::scorm()?);
+    if names.iter().any(|name| name.starts_with(NEED_MKDOCS)) {
+        command.env("ENXAME_PYTHON", setup::python()?);
     }
-    Done::tested(played.into_iter().sum::<Result<u64>>()?)
+    play(run, "journeys", command.args(names))
 }
 
-fn chosen<'n>(run: &Run, mut all: Vec<&'n str>) -> Result<Vec<&'n str>> {
+/// The stage `firefox`.
+pub(super) fn firefox(run: &Run) -> Result<Done> {
+    let mut command = for_other_browser(run, &IN_FIREFOX)?;
+    play(run, "firefox", command.env("FIREFOX", setup::firefox()?))
+}
+
+/// The stage `webkit`.
+pub(super) fn webkit(run: &Run) -> Result<Done> {
+    let mut command = for_other_browser(run, &IN_WEBKIT)?;
+    play(run, "webkit", command.env("WEBKIT_DRIVER", setup::webkit()?))
+}
+
+fn for_other_browser(run: &Run, wanted: &[&str]) -> Result<Command> {
+    let listed = listed(run)?;
+    let mut names = among(&Vec::from_iter(listed.iter().map(String::as_str)), wanted);
+    names.retain(|name| run.only.as_ref().is_none_or(|text| name.contains(text)));
+    ensure!(!names.is_empty(), "no journey of this browser has that name");
+    let mut command = command(run, run.published_page()?)?;
+    command.args(names);
+    Ok(command)
+}
+
+/// The names of all journeys.
+fn listed(run: &Run) -> Result<Vec<String>> {
+    let printed = output(run.command(JOURNEYS)?.args(["--list", "--format=terse"]))?;
+    let all = Vec::from_iter(printed.lines().filter_map(|line| line.strip_suffix(": test")));
+    for text in [&MAIN[..], &NEED_PUBLISHED, &IN_FIREFOX, &IN_WEBKIT].concat() {
+        ensure!(!among(&all, &[text]).is_empty(), "a list names `{text}`, which no journey has");
+    }
+    Ok(all.into_iter().map(str::to_owned).collect())
+}
+
+fn chosen<'n>(run: &Run, listed: &'n [String]) -> Result<Vec<&'n str>> {
+    let mut all = Vec::from_iter(listed.iter().map(String::as_str));
     if let Some(text) = &run.only {
         return Ok(among(&all, &[text]));
     }
@@ -147,39 +172,11 @@ fn command(run: &Run, page: &Path) -> Result<Command> {
     Ok(command)
 }
 
-fn in_chromium(run: &Run, page: &Path, names: &[&str]) -> Result<u64> {
-    let browser = setup::browser()?;
-    let mut command = command(run, page)?;
-    command.env("CHROMEDRIVER", browser.driver).env("CHROMIUM", browser.chromium);
-    command.env("ENXAME_AXE", setup::axe()?).env("ENXAME_SCORM", setup::scorm()?);
-    if names.iter().any(|name| name.starts_with(NEED_MKDOCS)) {
-        command.env("ENXAME_PYTHON", setup::python()?);
-    }
-    play(run, command.args(names))
-}
-
-/// Plays journeys in the browser whose path they find in this variable.
-fn in_other(
-    run: &Run,
-    page: &Path,
-    names: &[&str],
-    variable: &str,
-    find: fn() -> Result<PathBuf>,
-) -> Result<u64> {
-    if names.is_empty() {
-        return Ok(0);
-    }
-    let browser = find()?;
-    say(&format!("and with {}", browser.display()));
-    play(run, command(run, page)?.env(variable, browser).args(names))
-}
-
-/// Gives the number of journeys that passed.
-fn play(run: &Run, command: &mut Command) -> Result<u64> {
+fn play(run: &Run, stage: &str, command: &mut Command) -> Result<Done> {
     let count = counted(command)?;
     if !count.is_success {
-        run.repeat("journeys", run.sweep.tier, &count.failed);
+        run.repeat(stage, run.sweep.tier, &count.failed);
     }
     ensure!(count.is_success, "in {}", count.failed.join(", "));
-    Ok(count.passed)
+    Done::tested(count.passed)
 }

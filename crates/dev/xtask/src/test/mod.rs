@@ -1,7 +1,8 @@
 //! `test`: everything that is tested, stage by stage, on any machine.
 //!
 //! A failed stage does not stop the next ones, so one run shows all there is to mend. It ends with
-//! the command that repeats each failure, and with `N passed, N failed`, which counts stages.
+//! the command that repeats each failure, and with `N passed, N failed`, which counts stages,
+//! or the [`parts`] of `--all`.
 //!
 //! **Invariant:** a stage that could not run has failed; a stage that ran no test has failed.
 
@@ -10,27 +11,30 @@ mod changed;
 pub(crate) mod check;
 mod journeys;
 mod lessons;
+pub(crate) mod parts;
+mod passed;
 mod programs;
 mod scripts;
 mod stage;
 mod wasm;
 
 use std::cell::{Cell, OnceCell, RefCell};
-use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail, ensure};
-use test_support::sweep::{Sweep, Tier};
+use test_support::sweep::{Shard, Sweep, Tier};
 
 use crate::common::{WASM, cargo, say, target_dir};
 use crate::{flags, page, publish, setup, tidy};
 use beside::Job;
+use parts::{PARTS, Part};
+use passed::Record;
 use programs::{JOURNEYS, Program, WASM_RUNNER};
 use stage::{Done, quiet, tested};
 
-/// One part of the tests.
+/// One kind of test.
 struct Stage {
     name: &'static str,
     /// The first tier that runs it. Without one, it runs only when it is named.
@@ -43,7 +47,7 @@ const CHECK: Option<Tier> = Some(Tier::Check);
 const TEST: Option<Tier> = Some(Tier::Test);
 const ALL: Option<Tier> = Some(Tier::All);
 
-const STAGES: [Stage; 14] = [
+const STAGES: [Stage; 16] = [
     Stage { name: "tools", from: TEST, about: "everything is installed", work: tools },
     Stage { name: "tidy", from: CHECK, about: "dependencies, files", work: tidy_up },
     Stage { name: "format", from: CHECK, about: "rustfmt", work: format },
@@ -66,7 +70,9 @@ const STAGES: [Stage; 14] = [
         work: build_page,
     },
     Stage { name: "size", from: ALL, about: "the download's budget", work: weigh },
-    Stage { name: "journeys", from: TEST, about: "the page in browsers", work: journeys::all },
+    Stage { name: "journeys", from: TEST, about: "the page in Chromium", work: journeys::chromium },
+    Stage { name: "firefox", from: ALL, about: "the page in Firefox", work: journeys::firefox },
+    Stage { name: "webkit", from: ALL, about: "the page in WebKit", work: journeys::webkit },
     // This stage comes late, because in a whole run clippy works beside those above.
     Stage { name: "lint", from: TEST, about: "clippy", work: lint },
     // The page's code is the same natively, so this only adds what depends on a pointer's width.
@@ -74,7 +80,7 @@ const STAGES: [Stage; 14] = [
 ];
 
 /// Stages whose tests have names, among which `--only` chooses.
-const HAVE_NAMES: [&str; 4] = ["native", "lessons", "browser", "journeys"];
+const HAVE_NAMES: [&str; 6] = ["native", "lessons", "browser", "journeys", "firefox", "webkit"];
 
 /// The journeys are compiled only with this feature, so that a plain `cargo test` needs no browser.
 const FEATURES: [&str; 2] = ["--features", "enxame-e2e/journeys"];
@@ -91,8 +97,8 @@ struct Run {
     since: Option<String>,
     programs: OnceCell<Vec<Program>>,
     drivers: OnceCell<Vec<Program>>,
-    /// The published page, while it builds beside other stages.
-    building: Cell<Option<Job>>,
+    /// The part of `--all` that is running.
+    part: Cell<Option<&'static Part>>,
     /// Clippy, while it checks beside other stages.
     linting: Cell<Option<Job>>,
     published_page: OnceCell<PathBuf>,
@@ -125,15 +131,23 @@ impl Run {
         })
     }
 
-    /// The folder of the page as `dist` builds it.
+    /// The folder of the page as `dist` builds it. All parts share one build of the same files.
     fn published_page(&self) -> Result<&PathBuf> {
         once(&self.published_page, || {
-            match self.building.take() {
-                Some(building) => building.finish()?,
-                None => publish::page(&page::scratch())?,
+            let (folder, record) = (page::scratch(), Record::of("published-page"));
+            if !folder.exists() || !record.has(&passed::tree_with(&folder)?) {
+                let tree = passed::tree()?;
+                publish::page(&folder)?;
+                if tree == passed::tree()? {
+                    record.write(&passed::tree_with(&folder)?)?;
+                }
             }
-            Ok(page::scratch())
+            Ok(folder)
         })
+    }
+
+    fn shard(&self) -> Shard {
+        self.part.get().map_or(Shard::WHOLE, |part| part.shard)
     }
 
     /// A native program, in the environment of this run's sweep.
@@ -180,10 +194,38 @@ impl Run {
     }
 
     fn stages(&self, stages: &[&Stage]) -> Vec<Row> {
+        let is_chosen = |name: &str| stages.iter().any(|stage| stage.name == name);
+        if is_chosen("lint") && is_chosen("browser") {
+            self.linting.set(Job::start(clippy(), target_dir().join("lint.log")).ok());
+        }
         stages
             .iter()
             .map(|stage| self.stage(stage.name, stage.about, || (stage.work)(self)))
             .collect()
+    }
+
+    /// Runs a part of `--all`, and gives its row of the summary.
+    fn part(&self, part: &'static Part, is_resumed: bool) -> Result<Row> {
+        let (record, tree) = (Record::of(part.name), passed::tree()?);
+        if is_resumed && record.has(&tree) {
+            let result = Ok(Done("skipped: it passed on these files".to_owned()));
+            return Ok(Row { name: part.name, result, took: Duration::ZERO });
+        }
+        say(&format!("=== part {}: {}", part.name, part.about));
+        record.clear()?;
+        self.part.set(Some(part));
+        let rows = self.stages(&chosen(part.stages, Tier::All));
+        let took = rows.iter().map(|row| row.took).sum();
+        let results = rows.into_iter().map(|row| Ok(row.result.context(row.name)?.0));
+        let result = results.collect::<Result<Vec<String>>>().map(|mut notes| {
+            notes.retain(|note| !note.is_empty());
+            Done(notes.join(", "))
+        });
+        // After an edit during the run, it is unknown which files were tested.
+        if result.is_ok() && tree == passed::tree()? {
+            record.write(&tree)?;
+        }
+        Ok(Row { name: part.name, result, took })
     }
 
     /// Prints the summary, and ends the program if a stage has failed.
@@ -195,7 +237,7 @@ impl Run {
                 Err(error) => ("FAILED", format!("{error:#}")),
             };
             let note = note.lines().next().unwrap_or_default();
-            println!("{name:<10} {word:<6} {:>7.1} s  {note:.100}", took.as_secs_f64());
+            println!("{name:<12} {word:<6} {:>7.1} s  {note:.100}", took.as_secs_f64());
         }
         for command in self.repeats.borrow().iter() {
             println!("to repeat: {command}");
@@ -208,7 +250,7 @@ impl Run {
     }
 }
 
-/// How a stage went.
+/// How a stage or a part went.
 struct Row {
     name: &'static str,
     result: Result<Done>,
@@ -217,38 +259,49 @@ struct Row {
 
 /// `cargo xtask test`
 pub(crate) fn command(flags: flags::Test) -> Result<()> {
-    let flags::Test { stage: names, skip, all, seed, since, program, only } = flags;
+    let flags::Test { stage: names, skip, all, part, resume, page, seed, since, program, only } =
+        flags;
     hold_choice(&names, program.is_some(), only.is_some())?;
     hold_choice(&skip, false, false)?;
-    let tier = if all { Tier::All } else { Tier::Test };
+    let has_stages = !names.is_empty() || !skip.is_empty();
+    let is_in_parts = !part.is_empty() || (all && !has_stages);
+    ensure!(!(is_in_parts && has_stages), "--part does not go with stages");
+    ensure!(!resume || is_in_parts, "--resume needs --part, or --all without stages");
+    let tier = if all || is_in_parts { Tier::All } else { Tier::Test };
     let sweep = Sweep { tier, seed: seed.unwrap_or(0) };
-    let run = Run { sweep, program, only, since, ..Run::default() };
-    let mut stages = chosen(&names, tier);
-    stages.retain(|stage| skip.iter().all(|name| name != stage.name));
-    let is_chosen = |name: &str| stages.iter().any(|stage| stage.name == name);
-    if is_chosen("page") {
-        // If the tools are missing, the stage `page` says so.
-        run.building.set(start_page().ok());
-    }
-    if is_chosen("lint") && is_chosen("browser") {
-        run.linting.set(Job::start(clippy(), target_dir().join("lint.log")).ok());
-    }
-    run.end(&run.stages(&stages));
+    let published_page = page.map(std::path::absolute).transpose()?;
+    let published_page = published_page.map_or_else(OnceCell::new, OnceCell::from);
+    let run = Run { sweep, program, only, since, published_page, ..Run::default() };
+    let rows = if is_in_parts {
+        run_parts(&run, &part, resume)?
+    } else {
+        let mut stages = chosen(&Vec::from_iter(names.iter().map(String::as_str)), tier);
+        stages.retain(|stage| skip.iter().all(|name| name != stage.name));
+        run.stages(&stages)
+    };
+    run.end(&rows);
     Ok(())
 }
 
-fn start_page() -> Result<Job> {
-    setup::page()?;
-    let mut dist = Command::new(env::current_exe()?);
-    dist.args(["dist", "--out"]).arg(page::scratch());
-    Job::start(dist, target_dir().join("page.log"))
+/// Runs the named parts, or else all.
+fn run_parts(run: &Run, names: &[String], is_resumed: bool) -> Result<Vec<Row>> {
+    let mut parts = names.iter().map(|name| Part::named(name)).collect::<Result<Vec<_>>>()?;
+    let mut rows = Vec::new();
+    if parts.is_empty() {
+        parts.extend(PARTS);
+        rows = run.stages(&chosen(&["tools"], Tier::All));
+    }
+    for part in parts {
+        rows.push(run.part(part, is_resumed)?);
+    }
+    Ok(rows)
 }
 
 /// The named stages, or else those of a tier.
-fn chosen(names: &[String], tier: Tier) -> Vec<&'static Stage> {
+fn chosen(names: &[&str], tier: Tier) -> Vec<&'static Stage> {
     let stages = STAGES.iter().filter(|stage| match names {
         [] => stage.from.is_some_and(|first| first <= tier),
-        names => names.iter().any(|name| name == stage.name),
+        names => names.contains(&stage.name),
     });
     stages.collect()
 }

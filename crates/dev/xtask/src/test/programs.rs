@@ -99,7 +99,8 @@ impl Program {
 /// The stage `native`.
 pub(super) fn all(run: &Run) -> Result<Done> {
     let asked = run.program.as_deref();
-    test(run, &|program| asked.is_none_or(|name| name == program.name))
+    let is_in_part = |name: &str| run.part.get().is_none_or(|part| part.has_program(name));
+    test(run, &|program| asked.is_none_or(|name| name == program.name) && is_in_part(&program.name))
 }
 
 /// Runs the wanted test programs one after the other, and prints what the longest have cost.
@@ -120,7 +121,7 @@ pub(super) fn test(run: &Run, wanted: &dyn Fn(&Program) -> bool) -> Result<Done>
     say("the longest programs, with their thousands of events and their budgets in `cargo test`:");
     for (took, Program { name, file, .. }) in times.iter().take(20) {
         say(&format!(
-            "{name:<22} {took:>6.0?} {:>8} {:>8}",
+            "{name:<26} {took:>6.0?} {:>8} {:>8}",
             budget::spent(file),
             budget::allowed(name)
         ));
@@ -132,7 +133,8 @@ pub(super) fn test(run: &Run, wanted: &dyn Fn(&Program) -> bool) -> Result<Done>
 }
 
 fn play(run: &Run, name: &str) -> Result<Count> {
-    let count = counted(run.command(name)?.arg("--quiet").args(&run.only))?;
+    let mut command = run.command(name)?;
+    let count = counted(command.envs([run.shard().variable()]).arg("--quiet").args(&run.only))?;
     if !count.is_success {
         run.repeat(&format!("native --program {name}"), run.sweep.tier, &count.failed);
     }
