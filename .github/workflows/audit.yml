@@ -15,8 +15,9 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - run: rustup toolchain install
       - run: cargo install --locked cargo-deny --version 0.19.0
       - run: cargo deny --workspace --all-features --locked check --config .ci/deny.toml advisories licenses

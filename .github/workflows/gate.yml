@@ -15,7 +15,7 @@ jobs:
     outputs:
       run: ${{ steps.lessons.outputs.run }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # A pull request's base branch decides, so a new lesson cannot switch off its own tests.

@@ -12,9 +12,7 @@ jobs:
   test:
     needs: gate
     if: needs.gate.outputs.run == 'true'
-    uses: ./.github/workflows/test.yml
-    with:
-      arguments: --all
+    uses: ./.github/workflows/all.yml
   fuzz:
     needs: gate
     if: needs.gate.outputs.run == 'true'
@@ -24,9 +22,10 @@ jobs:
       # Each night tries new seeds. A failure prints its seed.
       FROM: ${{ github.run_number }}00000
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - run: rustup toolchain install
       - run: cargo install --locked --path crates/dev/fuzz
       - run: enxame-fuzz compose --from "$FROM" --seeds 10000
       - run: enxame-fuzz dockerfile --from "$FROM" --seeds 10000

@@ -19,6 +19,7 @@ jobs:
       # `.ci/run` knows these arguments, and installs no browser for them.
       arguments: --all lessons page
       edited-lessons: true
+      page: upload
   deploy:
     needs: test
     permissions:

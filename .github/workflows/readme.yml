@@ -22,9 +22,10 @@ jobs:
     runs-on: ${{ matrix.system }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - run: rustup toolchain install
       - run: .ci/serve
         shell: bash
   test:
@@ -37,7 +38,8 @@ jobs:
     runs-on: ${{ matrix.system }}
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - run: rustup toolchain install
       - run: cargo test --no-fail-fast

@@ -15,7 +15,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # The program finds its own release by its version.
@@ -38,9 +38,7 @@ jobs:
     needs: notes
     permissions:
       contents: read
-    uses: ./.github/workflows/test.yml
-    with:
-      arguments: --all
+    uses: ./.github/workflows/all.yml
   program:
     needs: notes
     permissions:
@@ -71,9 +69,10 @@ jobs:
       CARGO_TARGET_X86_64_UNKNOWN_LINUX_GNU_RUSTFLAGS: -C target-feature=+crt-static
       CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - run: rustup toolchain install
       - run: |
           for target in ${{ matrix.targets }}; do
             rustup target add "$target"

@@ -1,10 +1,14 @@
-# Runs the tests. With `--all` they build the published page, which becomes the artifact `github-pages`.
+# Runs `.ci/run` once.
 name: test
 on:
   workflow_call:
     inputs:
       arguments:
         description: The arguments of `.ci/run`
+        type: string
+        default: ""
+      page:
+        description: '"upload" makes target/page the artifact `github-pages`, and "download" fills it from there'
         type: string
         default: ""
       edited-lessons:
@@ -19,7 +23,7 @@ env:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 195
+    timeout-minutes: 105
     env:
       # The machine's ChromeDriver is made for this browser. Its Chromium may be of another release.
       CHROMIUM: /usr/bin/google-chrome
@@ -29,26 +33,34 @@ jobs:
         ~/.cargo/registry
         target
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The tests ask which files have changed, and editions are made of the releases' commits.
           fetch-depth: 0
-      - uses: actions/setup-node@v6
+      - run: rustup toolchain install
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: ${{ env.CACHED }}
-          key: ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/dev/xtask/src/setup/**') }}
+          key: ${{ runner.os }}-${{ inputs.page }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/dev/xtask/src/setup/**') }}
           restore-keys: |
-            ${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/dev/xtask/src/setup/**') }}-
-            ${{ runner.os }}-
+            ${{ runner.os }}-${{ inputs.page }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'crates/dev/xtask/src/setup/**') }}-
+            ${{ runner.os }}-${{ inputs.page }}-
       # The cache holds an earlier commit's page, and no file of that one may be published.
       - run: rm -rf target/page
-      # Only the whole tests play journeys in WebKit. The image has the other browsers, and Xvfb.
-      - if: inputs.arguments == '--all'
+      - uses: actions/download-artifact@v8
+        if: inputs.page == 'download'
+        with:
+          name: github-pages
+          path: ${{ runner.temp }}/tested
+      - if: inputs.page == 'download'
+        run: mkdir -p target/page && tar -xf "$RUNNER_TEMP"/tested/*.tar -C target/page
+      # The image has the other browsers, and Xvfb.
+      - if: inputs.page == 'download'
         run: sudo apt-get update -qq && sudo apt-get install -qq -y webkit2gtk-driver
       # A copy without our history cannot make them. Its page then says when an edition is missing.
       - if: inputs.edited-lessons
@@ -57,9 +69,9 @@ jobs:
       - run: .ci/run ${{ inputs.arguments }}
         id: test
         # Shorter than the job's limit, so that there is time to save the cache.
-        timeout-minutes: 180
+        timeout-minutes: 90
       - uses: actions/upload-pages-artifact@v5
-        if: contains(inputs.arguments, '--all')
+        if: inputs.page == 'upload'
         with:
           path: target/page
           # The release's archive is made of this artifact, and needs `.nojekyll`.
@@ -67,7 +79,7 @@ jobs:
           retention-days: 7
       # A failed run saves under a key of its own. The next run starts from that cache, and the
       # first one that passes takes the plain key.
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: always() && steps.cache.outputs.cache-hit != 'true'
         with:
           path: ${{ env.CACHED }}

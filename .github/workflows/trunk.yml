@@ -21,9 +21,10 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - run: rustup toolchain install
       - run: rustup target add wasm32-unknown-unknown
       - run: cargo install --locked trunk --version 0.21.14
       - run: trunk build
