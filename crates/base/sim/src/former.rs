@@ -10,7 +10,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-
 use crate::Stream;
 
 /// The first release may have drawn so many names more by the time that one of them was typed.

@@ -11,7 +11,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-
 use crate::{Span, Stream, Time};
 
 /// One machine on the network.

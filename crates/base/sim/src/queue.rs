@@ -5,7 +5,6 @@
 
 use std::collections::BTreeMap;
 
-
 use crate::Time;
 
 /// Names one scheduled event, to cancel it. Never given out twice by one queue.

@@ -2,7 +2,6 @@
 
 use std::collections::VecDeque;
 
-
 use crate::Time;
 
 /// Keeps the newest `capacity` lines and counts the rest.

@@ -2,7 +2,6 @@
 //!
 //! **Left out:** what the other capabilities allow.
 
-
 /// A right that root has in a container, unless it is dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Capability {
