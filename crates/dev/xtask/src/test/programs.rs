@@ -59,7 +59,9 @@ pub(super) fn build() -> Result<Vec<Program>> {
 /// The two programs that drive a browser. They know no simulation, and `cargo test` needs neither.
 pub(super) fn build_drivers() -> Result<Vec<Program>> {
     let mut build = cargo();
-    build.args(["build", "--package", "enxame-e2e", "--test", "journeys"]).args(FEATURES);
+    // In this profile, they reuse the libraries of `cargo test`.
+    build.args(["build", "--profile=test"]);
+    build.args(["--package", "enxame-e2e", "--test", "journeys"]).args(FEATURES);
     built_by(build.args(["--package", WASM_RUNNER, "--bin", WASM_RUNNER]))
 }
 
