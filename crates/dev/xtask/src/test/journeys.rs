@@ -100,7 +100,7 @@ pub(super) fn chromium(run: &Run) -> Result<Done> {
     let names = run.shard().select(chosen(run, &listed)?);
     ensure!(!names.is_empty(), "no journey has that name");
     let is_published = run.sweep.tier == Tier::All
-        || run.published_page.get().is_some()
+        || run.given_page.as_ref().or(run.published_page.get()).is_some()
         || !among(&names, &NEED_PUBLISHED).is_empty();
     let page = if is_published { run.published_page()? } else { run.local_page()? };
     let browser = setup::browser()?;

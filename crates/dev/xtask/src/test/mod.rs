@@ -101,6 +101,8 @@ struct Run {
     part: Cell<Option<&'static Part>>,
     /// Clippy, while it checks beside other stages.
     linting: Cell<Option<Job>>,
+    /// The published page of `--page`, which other files may have made.
+    given_page: Option<PathBuf>,
     published_page: OnceCell<PathBuf>,
     local_page: OnceCell<PathBuf>,
     /// The commands that repeat the failures so far.
@@ -134,6 +136,9 @@ impl Run {
     /// The folder of the page as `dist` builds it. All parts share one build of the same files.
     fn published_page(&self) -> Result<&PathBuf> {
         once(&self.published_page, || {
+            if let Some(folder) = &self.given_page {
+                return Ok(folder.clone());
+            }
             let (folder, record) = (page::scratch(), Record::of("published-page"));
             if !folder.exists() || !record.has(&passed::tree_with(&folder)?) {
                 let tree = passed::tree()?;
@@ -222,7 +227,7 @@ impl Run {
             Done(notes.join(", "))
         });
         // After an edit during the run, it is unknown which files were tested.
-        if result.is_ok() && tree == passed::tree()? {
+        if result.is_ok() && self.given_page.is_none() && tree == passed::tree()? {
             record.write(&tree)?;
         }
         Ok(Row { name: part.name, result, took })
@@ -269,9 +274,8 @@ pub(crate) fn command(flags: flags::Test) -> Result<()> {
     ensure!(!resume || is_in_parts, "--resume needs --part, or --all without stages");
     let tier = if all || is_in_parts { Tier::All } else { Tier::Test };
     let sweep = Sweep { tier, seed: seed.unwrap_or(0) };
-    let published_page = page.map(std::path::absolute).transpose()?;
-    let published_page = published_page.map_or_else(OnceCell::new, OnceCell::from);
-    let run = Run { sweep, program, only, since, published_page, ..Run::default() };
+    let given_page = page.map(std::path::absolute).transpose()?;
+    let run = Run { sweep, program, only, since, given_page, ..Run::default() };
     let rows = if is_in_parts {
         run_parts(&run, &part, resume)?
     } else {
