@@ -3,8 +3,8 @@
 //! Any other error is only a text, beside the rule that raises it.
 //!
 //! For a lesson's `error is`, a kind also has a row in `checks/errors.rs` of the crate `lesson`,
-//! and a guess in `crates/runner/src/real/kinds.rs`. `crates/teaching/lesson/tests/integration/releases.rs`
-//! tests them. The client's own sentences have a `docker::MessageKind` instead.
+//! and a guess in `crates/runner/src/real/kinds.rs`. The test `releases` of `lesson` checks them.
+//! The client's own sentences have a `docker::MessageKind` instead.
 
 use crate::Release::{self, V20_10, V29};
 use crate::{ApiVersion, ContainerId, ContainerStatusWord, Protocol, Reference};

@@ -76,7 +76,7 @@ fn strings_are_typed(journey: &Journey) -> Result<()> {
             put(whole); put('\\u0003'); \
             const key = { key: 'c', ctrlKey: true, bubbles: true, cancelable: true }; \
             field.dispatchEvent(new KeyboardEvent('keydown', key)); }";
-    // Every fourth one: natively all of them are typed (`crates/dev/harness/tests/integration/hostile.rs`).
+    // Every fourth one: the native test `hostile` types them all.
     let lines: Vec<&str> = strings.lines().step_by(4).collect();
     ensure!(lines.len() >= 200, "only {} strings", lines.len());
     for some in lines.chunks(50) {

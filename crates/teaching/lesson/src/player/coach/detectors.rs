@@ -1,6 +1,6 @@
 //! The detectors, in the order of their rank. The first advice that may be told counts.
 //!
-//! A detector changes nothing. Each has a test of its name in `tests/integration/coach/detectors.rs`.
+//! A detector changes nothing. Each has a test in `tests/integration/coach/detectors.rs`.
 
 use super::command;
 use super::diagnosis::{Diagnosis, Kind, Part};
