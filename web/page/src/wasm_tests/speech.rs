@@ -45,7 +45,11 @@ impl Listener {
     async fn listen(&mut self, seconds: u32) -> Vec<String> {
         let mut heard = Vec::new();
         for _ in 0..seconds * 1000 / TICK_MS {
-            self.order(ToWorker::Advance(u64::from(TICK_MS) * 1000)).await;
+            // On a busy machine the worker stops early, to stay responsive.
+            let end = self.lab.frame.now.after_us(u64::from(TICK_MS) * 1000);
+            while self.lab.frame.now < end {
+                self.order(ToWorker::Advance(end.since_us(self.lab.frame.now))).await;
+            }
             self.terminals.pass(&mut self.shared, TICK_MS);
             heard.extend(self.shared.spoken.drain(..).map(|(_, sentence)| sentence));
         }
