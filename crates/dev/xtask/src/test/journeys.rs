@@ -22,7 +22,7 @@ const MAIN: [&str; 18] = [
     "when_the_simulator_is_late",
     "back_forward",
     "edits_survive",
-    "what_an_earlier_release_kept",
+    "kept_opens_whole",
     "a_link_opens_in_its_edition",
     "a_lesson_is_written_and_proven",
     "a_workers_error_is_recorded",

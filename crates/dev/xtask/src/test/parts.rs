@@ -1,5 +1,5 @@
-//! The parts of `test --all`. Each takes at most 20 minutes on two cores after the build, and runs
-//! by itself, so that a workflow can run them side by side.
+//! The parts of `test --all`. Each runs by itself, so that a workflow can run them side by side,
+//! and should take at most 20 minutes on two cores after the build.
 //!
 //! **Invariant:** the parts together run every stage of `--all`, and every case of each.
 
