@@ -8,6 +8,7 @@ use crate::script::Next;
 use crate::work::{Again, TimedInput, Turn, UserInput, Work, WorkMetadata, text_of};
 use api::Timestamp;
 use locale::say;
+use std::collections::VecDeque;
 use terminal::{Finished, FinishedLine, MachineFile, Workbench};
 
 /// A work that costs more [`support::effort`] is given up. A lab of five machines has lived for
@@ -92,6 +93,10 @@ pub struct Replay {
     again: Again,
     journal: Journal,
     saved: Vec<MachineFile>,
+    /// See [`Self::bind_skips`].
+    skipped_steps: Option<VecDeque<Option<usize>>>,
+    /// A skip that is being repeated, and the last step that it leaves behind.
+    skipping: Option<(TimedInput, usize)>,
 }
 
 impl Replay {
@@ -111,7 +116,39 @@ impl Replay {
             record: WorkMetadata::default(),
         };
         let journal = Journal::new(&played.player);
-        Ok(Self { played, playthrough, journal, again: Again::new(work), saved: Vec::new() })
+        Ok(Self {
+            played,
+            playthrough,
+            journal,
+            again: Again::new(work),
+            saved: Vec::new(),
+            skipped_steps: None,
+            skipping: None,
+        })
+    }
+
+    /// Names the step that each skip of an exam meant, for a replay in another version of its text.
+    /// There, that step may have passed already, may not have been reached, or may not exist.
+    pub fn bind_skips(&mut self, steps: &[Option<usize>]) {
+        if self.played.player.lesson().is_exam() {
+            self.skipped_steps = Some(steps.iter().copied().collect());
+        }
+    }
+
+    fn next_turn(&mut self) -> Turn {
+        let Played { workbench, player, .. } = &self.played;
+        loop {
+            self.skipping.take_if(|(_, last)| player.current() > *last || player.finished());
+            if let Some((skip, _)) = &self.skipping {
+                return Turn::Do(skip.clone());
+            }
+            match (self.again.next(workbench, Some(player)), &mut self.skipped_steps) {
+                (Turn::Do(skip), Some(steps)) if skip.input == UserInput::Skip => {
+                    self.skipping = steps.pop_front().flatten().map(|step| (skip, step));
+                }
+                (turn, _) => return turn,
+            }
+        }
     }
 
     /// Plays one event or one input. Whether there is more.
@@ -122,7 +159,7 @@ impl Replay {
         if self.effort() > MAX_EFFORT {
             return Err(ReplayError::TooLong);
         }
-        let turn = self.again.next(&self.played.workbench, Some(&self.played.player));
+        let turn = self.next_turn();
         if let Turn::Do(act) = &turn {
             before(&self.played.workbench, act);
             if act.input == UserInput::Skip {

@@ -11,6 +11,7 @@
 
 mod bindings;
 mod build;
+mod log;
 mod metadata;
 mod owned;
 mod replay;
@@ -20,6 +21,7 @@ use crate::format::language::language_of;
 use crate::format::link::{WorkError, pack, unpack};
 pub use bindings::Bindings;
 pub use build::Build;
+pub use log::Log;
 pub use metadata::{Date, StepRecord, Student, WorkMetadata};
 pub use owned::{Owned, settled};
 pub use replay::{Again, Turn};
