@@ -35,6 +35,7 @@ if (linked && !/[?&]embed=/.test(location.search)) {
 // The files of a language that the page cannot do without, by path (web/page/src/platform/texts.rs).
 const catalogue = (tag) => `texts/${short(tag)}.txt`;
 const laterCatalogue = (tag) => `texts/${short(tag)}.later.txt`;
+const toolsCatalogue = (tag) => `texts/${short(tag)}.tools.txt`;
 const ofCourse = (name, tag) => `lessons/${name}${short(tag) === "pt" ? "" : "." + short(tag)}.md`;
 globalThis.texts = {
   files: {},
@@ -47,6 +48,7 @@ globalThis.texts = {
   async bring(tag) {
     const lessons = ["curso", "comum", "visita-guiada"].map((name) => ofCourse(name, tag));
     await Promise.all([catalogue(tag), ...lessons].map((path) => this.fetch(path)));
+    if (globalThis.deferred?.loading) await this.fetch(toolsCatalogue(tag));
     root.lang = tag;
     keeping.lookAgain();
   },
@@ -171,7 +173,7 @@ async function start() {
 }
 
 // The deferred part of the page's program (web/page/src/platform/deferred.rs). Only a published
-// page has one.
+// page has a file for it, but every page has its texts apart.
 globalThis.deferred = {
   // The program calls this before each deferred function, and only once they are all there.
   wait: { 1() {} },
@@ -179,11 +181,13 @@ globalThis.deferred = {
     return this.loading ??= this.link(document.querySelector("link.deferred"));
   },
   async link(file) {
-    if (!file) return;
     root.dataset.loading = "";
     try {
-      const program = await outlastGaps(() => transfer.program(downloadOf(file), {}));
-      await WebAssembly.instantiate(program, { 0: await this.first });
+      const [program] = await Promise.all([
+        file && outlastGaps(() => transfer.program(downloadOf(file), {})),
+        outlastGaps(() => texts.fetch(toolsCatalogue(root.lang))),
+      ]);
+      if (file) await WebAssembly.instantiate(program, { 0: await this.first });
     } catch (error) {
       const reason = error instanceof transfer.Absent ? say("page.simulator-gone") : say("script.not-opened") + " " + error;
       strip("gone", reason, say("page.reload"), () => location.reload());

@@ -122,47 +122,87 @@ impl Display for Text {
     }
 }
 
-/// Whether a key belongs to "Por quê?", to the coach's rarer advice, to a lesson's errors, to the
-/// course's search, to the way back, to the tools for authors or to a program outside the page. A
-/// first answer rarely needs one of these, so a published page has them in [`later_file`], which is
-/// fetched when one is needed.
-#[must_use]
-pub fn comes_later(key: &str) -> bool {
-    const GROUPS: [&str; 26] = [
-        "advice",
-        "class",
-        "coach.argument",
-        "coach.compare",
-        "coach.contrast",
-        "coach.misread",
-        "coach.slip",
-        "coach.waiting",
-        "coach.weaker",
-        "diagnose",
-        "draft",
-        "embed",
-        "enxame",
-        "finding",
-        "import",
-        "page.record",
-        "paper",
-        "proof",
-        "reference",
-        "rehearse",
-        "report",
-        "scorm",
-        "topics",
-        "translation",
-        "way-back",
-        "why",
-    ];
-    GROUPS.iter().any(|group| key.strip_prefix(group).is_some_and(|rest| rest.starts_with('.')))
+/// The files into which a published page's catalogue is split.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// The page starts with it.
+    Main,
+    /// "Por quê?", the coach's rarer advice, a lesson's errors, the course's search and the way
+    /// back. A first answer rarely needs one of these.
+    Later,
+    /// The teachers' tools, the rehearsal and the certificate, which no lesson needs. The page
+    /// fetches it with its deferred code.
+    Tools,
 }
 
-/// The path of that file beside the page.
+impl Part {
+    /// In the order in which they are needed.
+    pub const ALL: [Self; 3] = [Self::Main, Self::Later, Self::Tools];
+
+    /// The part that has a key.
+    #[must_use]
+    pub fn of(key: &str) -> Self {
+        const LATER: [&str; 19] = [
+            "advice",
+            "coach.argument",
+            "coach.compare",
+            "coach.contrast",
+            "coach.misread",
+            "coach.slip",
+            "coach.waiting",
+            "coach.weaker",
+            "diagnose",
+            "embed",
+            "enxame",
+            "finding",
+            "page.record",
+            "reference",
+            "report",
+            "scorm",
+            "topics",
+            "way-back",
+            "why",
+        ];
+        const TOOLS: [&str; 15] = [
+            "certificate",
+            "class",
+            "draft",
+            "files",
+            "import",
+            "page.build",
+            "page.certificate",
+            "page.hand-out",
+            "page.recipe",
+            "page.rehearsal",
+            "page.teachers",
+            "paper",
+            "proof",
+            "rehearse",
+            "translation",
+        ];
+        let has_key = |group: &&str| key.strip_prefix(group).is_some_and(|it| it.starts_with('.'));
+        if TOOLS.iter().any(has_key) {
+            return Self::Tools;
+        }
+        if LATER.iter().any(has_key) { Self::Later } else { Self::Main }
+    }
+
+    /// Its path beside the page.
+    #[must_use]
+    pub fn file(self, language: Language) -> String {
+        let ending = match self {
+            Self::Main => ".txt",
+            Self::Later => ".later.txt",
+            Self::Tools => ".tools.txt",
+        };
+        ["texts/", language.short(), ending].concat()
+    }
+}
+
+/// Whether a published page fetches a key's text only when it is needed.
 #[must_use]
-pub fn later_file(language: Language) -> String {
-    ["texts/", language.short(), ".later.txt"].concat()
+pub fn comes_later(key: &str) -> bool {
+    Part::of(key) != Part::Main
 }
 
 /// The keys under which a published page's catalogue has the title of a lesson and its topics,
@@ -177,18 +217,18 @@ type Read = OnceLock<BTreeMap<&'static str, String>>;
 /// A language's own text of a key.
 #[must_use]
 pub fn find(language: Language, key: &str) -> Option<&'static str> {
-    static READ: [[Read; 2]; Language::ALL.len()] =
-        [const { [const { OnceLock::new() }; 2] }; Language::ALL.len()];
+    static READ: [[Read; Part::ALL.len()]; Language::ALL.len()] =
+        [const { [const { OnceLock::new() }; Part::ALL.len()] }; Language::ALL.len()];
     if FETCHED
         && language != Language::reader()
         && let Some(repeated) = repeated_key(language, key)
     {
         return find(Language::reader(), &repeated);
     }
-    let [main, later] = &READ[language as usize];
-    find_in(main, key, &|| language.catalogue()).or_else(|| {
-        let is_apart = FETCHED && comes_later(key);
-        is_apart.then(|| find_in(later, key, &|| fetch(&later_file(language))))?
+    let parts = &READ[language as usize];
+    find_in(&parts[Part::Main as usize], key, &|| language.catalogue()).or_else(|| {
+        let part = Some(Part::of(key)).filter(|part| FETCHED && *part != Part::Main)?;
+        find_in(&parts[part as usize], key, &|| fetch(&part.file(language)))
     })
 }
 

@@ -10,7 +10,7 @@ use anyhow::{Context, Result, bail, ensure};
 use course::pages;
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use locale::Language;
+use locale::{Language, Part};
 use xtask::{flags, languages, page, texts};
 
 use crate::{dist, xz};
@@ -31,7 +31,7 @@ enum Stage {
 /// The most bytes until a stage. The first budget notices when the page's program begins to call
 /// the simulator's code, or deferred code.
 const BUDGETS: [(Stage, usize); 3] =
-    [(Stage::Prompt, 725_000), (Stage::FirstLesson, 1_470_000), (Stage::WorstOpening, 2_785_000)];
+    [(Stage::Prompt, 727_000), (Stage::FirstLesson, 1_470_000), (Stage::WorstOpening, 2_785_000)];
 
 /// The beginnings of the names of the simulator's scripts.
 const OF_THE_WORKER: [&str; 2] = ["worker-", "enxame-simulator-"];
@@ -100,15 +100,23 @@ fn programs(folder: &Path) -> Result<Vec<Weight>> {
             continue;
         }
         let stage = stage_of(&name, opening_chunks);
-        if page::chunk_number(&name).is_none()
-            && name.ends_with(".wasm")
-            && let Some(key) = texts::later_key_in(&xz::unpack(&fs::read(folder.join(&name))?)?)?
-        {
-            bail!("the page says {key}, which only the simulator fetches (`locale::comes_later`)");
+        if page::chunk_number(&name).is_none() && name.ends_with(".wasm") {
+            check_texts(folder, &name)?;
         }
         weights.push(weigh(folder, &name, stage)?);
     }
     Ok(weights)
+}
+
+/// Unlike the simulator, the page cannot wait for a text at the moment when it says it.
+fn check_texts(folder: &Path, name: &str) -> Result<()> {
+    let at_hand: &[Part] =
+        if name.starts_with(page::DEFERRED) { &[Part::Main, Part::Tools] } else { &[Part::Main] };
+    let program = xz::unpack(&fs::read(folder.join(name))?)?;
+    if let Some(key) = texts::later_key_in(&program, at_hand)? {
+        bail!("{name} says {key}, which the page has not fetched by then (`locale::Part`)");
+    }
+    Ok(())
 }
 
 fn stage_of(name: &str, opening_chunks: usize) -> Stage {
@@ -127,7 +135,7 @@ fn stage_of(name: &str, opening_chunks: usize) -> Stage {
 fn heaviest_texts(folder: &Path) -> Result<Vec<Weight>> {
     let mut languages = Vec::new();
     for language in Language::ALL {
-        let mut weights = vec![weigh(folder, &locale::later_file(*language), Stage::WorstOpening)?];
+        let mut weights = vec![weigh(folder, &Part::Later.file(*language), Stage::WorstOpening)?];
         for name in languages::of_a_start(*language) {
             weights.push(weigh(folder, &name, Stage::Prompt)?);
         }

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
-use locale::Language;
+use locale::{Language, Part};
 use serde_json::Value;
 
 use crate::common::root;
@@ -51,18 +51,17 @@ pub fn is_native(key: &str) -> bool {
     key.starts_with("enxame.") && !OF_LIBRARIES.contains(&key)
 }
 
-/// Writes each language beside the page, with Portuguese in its gaps. The texts that are needed
-/// later stand in a file of their own.
+/// Writes each language beside the page, with Portuguese in its gaps. Each [`Part`] has a file.
 pub fn write(page: &Path) -> Result<()> {
     fs::create_dir_all(page.join(FOLDER))?;
     let course = languages::course()?;
     for language in Language::ALL {
         let all = texts(*language)?.into_iter().chain(lacking(*language)?);
         let all = all.filter(|(key, _)| !is_native(key)).map(|(key, text)| (key.to_owned(), text));
-        let (mut main, mut later) = (String::new(), String::new());
+        let mut files = Part::ALL.map(|_| String::new());
         let others = repeated(*language)?;
         for (key, text) in all.chain(languages::entries(&course, *language)) {
-            let file = if locale::comes_later(&key) { &mut later } else { &mut main };
+            let file = &mut files[Part::of(&key) as usize];
             file.push_str(&locale::format::line(&key, &text));
             // A note compresses best beside its translations.
             let is_translation = |other: &str| other.split_once('.').is_some_and(|it| it.1 == key);
@@ -70,8 +69,9 @@ pub fn write(page: &Path) -> Result<()> {
                 file.push_str(&locale::format::line(other, text));
             }
         }
-        fs::write(page.join(FOLDER).join(format!("{}.txt", language.short())), main)?;
-        fs::write(page.join(locale::later_file(*language)), later)?;
+        for (part, text) in Part::ALL.into_iter().zip(files) {
+            fs::write(page.join(part.file(*language)), text)?;
+        }
     }
     Ok(())
 }
@@ -87,14 +87,14 @@ fn repeated(reader: Language) -> Result<Vec<(String, String)>> {
     Ok(repeated)
 }
 
-/// A key of those later texts that stands in a program. The page's own program could not say its
+/// A key that stands in a program, though the catalogue's parts that are at hand there lack its
 /// text. The findings are no such keys: the page reads a lesson's header, but has the simulator say
 /// its errors. Nor are the recorder's, since its pane opens only after the page has fetched them.
-pub fn later_key_in(program: &[u8]) -> Result<Option<&'static str>> {
+pub fn later_key_in(program: &[u8], at_hand: &[Part]) -> Result<Option<&'static str>> {
     let program = String::from_utf8_lossy(program);
     let mut keys = texts(Language::default())?.into_iter().map(|(key, _)| key);
     let is_allowed = |key: &str| key.starts_with("finding.") || key.starts_with("page.record.");
-    let is_later = |key: &str| locale::comes_later(key) && !is_allowed(key);
+    let is_later = |key: &str| !at_hand.contains(&Part::of(key)) && !is_allowed(key);
     Ok(keys.find(|key| is_later(key) && program.contains(key)))
 }
 
@@ -141,9 +141,8 @@ mod tests {
         let folder = std::env::temp_dir().join(format!("enxame-texts-{}", std::process::id()));
         write(&folder).unwrap();
         for language in Language::ALL {
-            let read = |path: String| fs::read_to_string(folder.join(path)).unwrap();
-            let main = read(format!("{FOLDER}/{}.txt", language.short()));
-            let file = main + &read(locale::later_file(*language));
+            let read = |part: Part| fs::read_to_string(folder.join(part.file(*language))).unwrap();
+            let file = Part::ALL.map(read).concat();
             let has = locale::format::read(&file).unwrap();
             let plural = texts(Language::default()).unwrap().into_iter().map(|(key, _)| key);
             for key in plural.filter(|key| !key.ends_with(".one")) {

@@ -170,8 +170,8 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         },
         Notice::Trial(trial) => html! {
             <>
-                <span data-trial="">{ say!(language => "page.rehearsal.showing", trial) }</span>
-                { button(props, text!(language => "page.rehearsal.back"),
+                <span data-trial="">{ say!(language => "page.trial.showing", trial) }</span>
+                { button(props, text!(language => "page.trial.back"),
                     Action::Page(Intent::Screen(Screen::Rehearsal))) }
             </>
         },
@@ -298,12 +298,12 @@ fn common(props: &Props, notice: &wire::Notice) -> Html {
 
 fn about_files(language: Language, told: &Told) -> String {
     match told {
-        Told::Put(machine, paths) => say!(language => "files.put", machine, paths),
-        Told::NotPut(machine, path) => say!(language => "files.not-put", machine, path),
-        Told::OneLesson(file) => say!(language => "files.one-lesson", file),
-        Told::Empty => text!(language => "files.no-file").to_owned(),
-        Told::TooMany => say!(language => "files.too-many", count = files::read::MAX),
-        Told::Nothing => text!(language => "files.nothing").to_owned(),
+        Told::Put(machine, paths) => say!(language => "page.drop.put", machine, paths),
+        Told::NotPut(machine, path) => say!(language => "page.drop.not-put", machine, path),
+        Told::OneLesson(file) => say!(language => "page.drop.one-lesson", file),
+        Told::Empty => text!(language => "page.drop.no-file").to_owned(),
+        Told::TooMany => say!(language => "page.drop.too-many", count = files::read::MAX),
+        Told::Nothing => text!(language => "page.drop.nothing").to_owned(),
     }
 }
 

@@ -49,7 +49,7 @@ pub(crate) fn CertificateScreen(props: &Props) -> Html {
     };
     html! {
         <main class="screen"><div class="column">
-            <h2 tabindex="-1">{ text!(language => "page.certificate.mine") }</h2>
+            <h2 tabindex="-1">{ text!(language => "page.my-certificate") }</h2>
             <form class="acts" data-certify=""
                 onsubmit={on_submit(&props.dispatch, Action::Name)}>
                 <label class="field"><span>{ text!(language => "page.your-name") }</span>

@@ -189,7 +189,7 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
                         { text!(language => "page.files.discard") }</button>
                 } else if let Some(saved) = saved {
                     if let Some(stack) = props.stacks.iter().rfind(|it| it.files.contains(at)) {
-                        { rehearse::button("btn s", text!(language => "page.rehearsal.this"), stack,
+                        { rehearse::button("btn s", text!(language => "page.rehearse-this"), stack,
                             &dispatch.reform(Action::Page)) }
                     }
                     <button type="button" class="btn q s" data-download-file=""

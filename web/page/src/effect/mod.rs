@@ -224,7 +224,7 @@ impl Effects {
             Effect::LeaveRecorder => recording::leave_recorder(),
             Effect::OpenRecording(then) => deferred::run(|| self.open_recording(then)),
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
-            Effect::KeepCourse(text) => self.keep_course(&text),
+            Effect::KeepCourse(text) => deferred::run(|| self.keep_course(&text)),
             Effect::KeepVersions(texts) => deferred::run(|| self.keep_versions(&texts)),
             Effect::KeepHomework { id, is_homework } => {
                 storage::handed_out::set_homework(&id, is_homework)

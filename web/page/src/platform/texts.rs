@@ -30,5 +30,5 @@ pub(crate) async fn bring(language: Language) -> bool {
 
 /// Fetches the texts that the page does not start with. It can do without them.
 pub(crate) async fn bring_later(language: Language) {
-    let _ = JsFuture::from(fetch(&locale::later_file(language))).await;
+    let _ = JsFuture::from(fetch(&locale::Part::Later.file(language))).await;
 }

@@ -37,7 +37,7 @@ pub(crate) fn teachers(language: Language, dispatch: &Callback<Action>) -> Html 
                     Action::Write(Write::From(Origin::Last))) }
                 { screen("course", text!(language => "page.build"),
                     text!(language => "page.teachers.build"), Screen::Builder) }
-                { screen("class", text!(language => "files.grade"),
+                { screen("class", text!(language => "page.grade-class"),
                     text!(language => "page.teachers.grade"), Screen::Class) }
                 { tool("projector", text!(language => "page.projector"),
                     text!(language => "page.teachers.projector"),

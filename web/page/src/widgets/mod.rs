@@ -168,7 +168,7 @@ pub(crate) fn to_home(language: Language) -> Html {
 pub(crate) fn to_certificate(language: Language, class: &'static str) -> Html {
     html! {
         <a {class} data-certificate="" href={Destination::Screen(Screen::Certificate).address()}>
-            { text!(language => "page.certificate.mine") }</a>
+            { text!(language => "page.my-certificate") }</a>
     }
 }
 

@@ -21,7 +21,7 @@ pub(crate) fn button(
 
 /// What a rehearsal is for, and a button for each stack.
 pub(crate) fn offers(context: &Context, stacks: &[DeployedStack]) -> Html {
-    let label = text!(context.language => "page.rehearsal.this");
+    let label = text!(context.language => "page.rehearse-this");
     let offer = |stack: &DeployedStack| {
         let label = if stacks.len() > 1 { &[label, ": ", &stack.name].concat() } else { label };
         button("btn p", label, stack, &context.dispatch)
@@ -29,7 +29,7 @@ pub(crate) fn offers(context: &Context, stacks: &[DeployedStack]) -> Html {
     html! {
         if !stacks.is_empty() {
             <div class="prose"><p>
-                { text!(context.language => "page.rehearsal.this.about") }</p></div>
+                { text!(context.language => "page.rehearse-this.about") }</p></div>
             <div class="acts to-rehearsal">{ for stacks.iter().map(offer) }</div>
         }
     }

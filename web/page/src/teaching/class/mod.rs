@@ -64,7 +64,7 @@ fn Class(props: &Props) -> Html {
         Counted::Done(report) => (status(language, report), results(language, report, dispatch)),
     };
     let parts = vec![
-        with("h2", &[("tabindex", "-1")], text!(language => "files.grade")),
+        with("h2", &[("tabindex", "-1")], text!(language => "page.grade-class")),
         text("p", text!(language => "files.how")),
         tag("div", &[("class", "acts")], buttons),
         tag("p", &[("role", "status")], vec![status.into()]),

@@ -26,7 +26,7 @@ pub(super) fn with(name: &'static str, attributes: &[(&'static str, &str)], text
 }
 
 pub(super) fn of(language: Language, some: usize, all: usize) -> String {
-    say!(language => "files.of", some, all)
+    say!(language => "files.some-of-all", some, all)
 }
 
 /// A table that scrolls sideways where it has no room.
