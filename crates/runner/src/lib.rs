@@ -18,6 +18,7 @@ pub mod attempts;
 mod bounded;
 pub mod check;
 mod clock;
+mod consent;
 mod course_file;
 pub mod destination;
 pub mod export;

@@ -4,16 +4,14 @@ use super::calls::{Call, Scanner, is_lab_word};
 use super::faults::Fault;
 use super::files::{self, Output};
 use super::{Options, typing};
+use crate::consent;
 use anyhow::{Result, ensure};
 use lab::LabConfig;
 use lesson::Lesson;
 use lesson::script::transcript::{Action, Entry};
 use locale::say;
 use std::collections::BTreeSet;
-use std::io::{self, IsTerminal, Write};
-
-/// The answers that approve a plan, in every language.
-const YES: [&str; 6] = ["y", "yes", "s", "sim", "si", "sí"];
+use std::io::{self, Write};
 
 /// A lesson that real machines can run, with everything that `enxame` would type.
 pub(crate) struct Plan<'a> {
@@ -57,13 +55,8 @@ impl<'a> Plan<'a> {
         if options.yes {
             return Ok(());
         }
-        // Piped input is meant for the lesson, and a redirected list has not been read.
-        ensure!(io::stdin().is_terminal() && terminal.is_terminal(), say!("enxame.real.needs-yes"));
-        write!(terminal, "{} ", say!("enxame.real.plan.question"))?;
-        let mut answer = String::new();
-        io::stdin().read_line(&mut answer)?;
-        let is_approved = YES.contains(&answer.trim().to_lowercase().as_str());
-        ensure!(is_approved, say!("enxame.real.declined"));
+        ensure!(consent::can_ask(), say!("enxame.real.needs-yes"));
+        ensure!(consent::ask(&say!("enxame.real.plan.question"))?, say!("enxame.real.declined"));
         Ok(())
     }
 
