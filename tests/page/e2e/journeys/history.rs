@@ -171,7 +171,7 @@ fn all_lessons_go_to_another_computer() -> Result<()> {
     journey.keep_downloads()?;
     journey.click("[data-menu=share]")?;
     journey.type_into("[data-all-works] input", &format!("Ana Lima{ENTER}"))?;
-    let file = journey.offered_text()?;
+    let file = journey.own_works()?;
     let all: serde_json::Value = serde_json::from_str(&file)?;
     let names: Vec<_> =
         all["works"].as_array().into_iter().flatten().map(|it| &it["name"]).collect();

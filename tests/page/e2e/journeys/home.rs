@@ -158,6 +158,7 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     journey.click("[data-certificate]")?;
     journey.wait_for_text(".certificate", "Projeto final")?;
     journey.type_into("[data-certify] input", &format!("Ana Lúcia{ENTER}"))?;
+    journey.press("[data-reply=rename]")?;
     journey.wait_for_text(".certificate .who", "Ana Lúcia")?;
     journey.wait_for_text(".certificate", "2h30")?;
     let barriers = journey.barriers()?;
@@ -175,7 +176,10 @@ fn the_last_lesson_leads_to_the_certificate() -> Result<()> {
     journey.keep_downloads()?;
     journey.click("[data-class=certificates]")?;
     ensure!(journey.offered_text()?.contains(&code), "the teacher's sheet lacks {code}");
-    Ok(())
+    journey.press("[data-part=verify] summary")?;
+    let typed = format!("{}{ENTER}", code.trim_start_matches("Código "));
+    journey.type_into("[data-part=verify] input", &typed)?;
+    journey.wait_for_text("[data-verified] li", "Projeto final")
 }
 
 #[test]

@@ -76,7 +76,9 @@ fn open_own_work(journey: &Journey, address: &str) -> Result<()> {
     journey.see("[data-ready], [data-who]")?;
     journey.activate("[data-who=return]")?;
     journey.see("[data-simulator=here] [data-terminal-input], [data-gate]")?;
-    journey.activate("[data-reply=resume]")?;
+    if journey.has("[data-gate]")? {
+        journey.enter_exam("Ana Lima", "ana@example.org")?;
+    }
     journey.see("[data-simulator=here] [data-terminal-input]")?;
     journey.settle();
     Ok(())

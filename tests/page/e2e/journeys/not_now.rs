@@ -45,7 +45,7 @@ fn all(journey: &Journey) -> Result<String> {
     journey.click("[data-all-works] input")?;
     journey.chord(&[CONTROL, 'a'])?;
     journey.keys(&format!("Ana{ENTER}"))?;
-    journey.offered_text()
+    journey.own_works()
 }
 
 #[test]

@@ -4,7 +4,6 @@
 use crate::{go_on, open, run};
 use anyhow::{Context, Result, ensure};
 use e2e::Journey;
-use e2e::key::ENTER;
 use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -112,8 +111,8 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     ana.pick("[data-open-lesson$=\"prova.md\"]")?;
     ana.see("[data-gate]")?;
     has_no_barrier(&ana)?;
-    ana.type_into("[data-gate] [name=name]", "Ana Lima")?;
-    ana.type_into("[data-gate] [name=key]", &format!("ana@example.org{ENTER}"))?;
+    ana.enter_exam("Ana Lima", "ana@example.org")?;
+    ana.press("[data-reply=rename]")?;
     ana.wait_for_text(".lesson", "Prova de Ana Lima")?;
     ensure!(!ana.has("[data-solution-button], [data-hint-button]")?, "the exam offers help");
     let asked = ana.text("[data-step-state=current] .prose")?;
@@ -139,7 +138,7 @@ fn an_exam_from_a_link_is_sat_and_graded() -> Result<()> {
     teacher.teachers_tool("class")?;
     teacher.drop_on("body", &[("ana.json", &work)])?;
     teacher.press("[data-open-work]")?;
-    teacher.press(".attempts details:last-of-type summary")?;
+    teacher.press(".attempts [data-lesson]:last-of-type [data-part=attempt] summary")?;
     teacher.wait_for_text(".attempts", &format!("--name {name}"))?;
     has_no_barrier(&teacher)?;
     ensure!(!teacher.text(".class")?.contains('⚠'), "{}", teacher.text(".class")?);

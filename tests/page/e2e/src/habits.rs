@@ -1,6 +1,7 @@
 //! What many journeys and the keeper of corpora do in our page.
 
 use crate::Journey;
+use crate::key::ENTER;
 use anyhow::{Context, Result};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -57,13 +58,18 @@ impl Journey {
         self.script(body, &json!([css, files])).map(drop)
     }
 
-    /// Gives the grading screen the teacher's own lessons, and waits until it lists them.
-    pub fn choose_own_lessons(&self, files: &[(&str, &str)]) -> Result<()> {
+    /// Gives files to the button with this `data-open-file`.
+    pub fn choose_files(&self, button: &str, files: &[(&str, &str)]) -> Result<()> {
         let body = "const chosen = new DataTransfer(); \
         for (const [name, text] of arguments[0]) chosen.items.add(new File([text], name)); \
-        const input = document.querySelector('[data-open-file=own-lessons]'); \
+        const input = document.querySelector(`[data-open-file=${arguments[1]}]`); \
         input.files = chosen.files; input.dispatchEvent(new Event('change', { bubbles: true }))";
-        self.script(body, &json!([files]))?;
+        self.script(body, &json!([files, button])).map(drop)
+    }
+
+    /// Gives the grading screen the teacher's own lessons, and waits until it lists them.
+    pub fn choose_own_lessons(&self, files: &[(&str, &str)]) -> Result<()> {
+        self.choose_files("own-lessons", files)?;
         files.iter().try_for_each(|(name, _)| {
             let listed = "document.querySelector('[data-part=files]')?.textContent";
             self.wait_until(&format!("{listed}.includes({})", json!(name)))
@@ -83,6 +89,21 @@ impl Journey {
         let keep = "const make = URL.createObjectURL; \
         URL.createObjectURL = (blob) => { window.offered = blob; return make(blob); };";
         self.script(keep, &json!([])).map(drop)
+    }
+
+    /// Waits for the file of all works. To the question after a first name, all work is ours.
+    pub fn own_works(&self) -> Result<String> {
+        self.wait_until("window.offered || document.querySelector('[data-reply=rename]')")?;
+        self.activate("[data-reply=rename]")?;
+        self.offered_text()
+    }
+
+    /// Types a student into the entrance of an exam.
+    pub fn enter_exam(&self, name: &str, key: &str) -> Result<()> {
+        self.see("[data-gate]")?;
+        self.script("document.querySelector('[data-gate]').reset()", &json!([]))?;
+        self.type_into("[data-gate] [name=name]", name)?;
+        self.type_into("[data-gate] [name=key]", &format!("{key}{ENTER}"))
     }
 
     /// The text of the file that was offered last.

@@ -46,7 +46,7 @@ impl App {
             Screen::Builder => {
                 deferred::run(|| builder(language, &teaching.building, &to.teaching))
             }
-            Screen::Gate => gate(language, &learning.gate, &shared.student, &to.learning),
+            Screen::Gate => gate(language, &learning.gate, &self.student_for_forms(), &to.learning),
             Screen::Class => {
                 deferred::run(|| class_pane(language, &teaching.counted, &to.teaching))
             }
@@ -197,11 +197,17 @@ impl App {
         }
     }
 
+    /// At an exam's entrance, the last student's name and ID would open that student's attempt.
+    fn student_for_forms(&self) -> Student {
+        let shared = &self.state.shared;
+        let is_hidden = shared.screen == Screen::Gate && frame::can_be_shared();
+        if is_hidden { Student::default() } else { shared.student.clone() }
+    }
+
     /// Whose work the screen shows. The home says that itself, and a platform knows it.
     pub(super) fn student_to_show(&self) -> Option<Student> {
-        let shared = &self.state.shared;
-        let is_shown = frame::can_be_shared() && shared.screen != Screen::Home;
-        (is_shown && !shared.student.identity().is_empty()).then(|| shared.student.clone())
+        let is_shown = frame::can_be_shared() && self.state.shared.screen != Screen::Home;
+        Some(self.student_for_forms()).filter(|student| is_shown && !student.identity().is_empty())
     }
 
     pub(super) fn bar(&self, seconds: u64) -> Html {
@@ -212,7 +218,7 @@ impl App {
                 file={self.file()} screen={shared.screen} projector={shared.projector}
                 undo={shared.frame.undo} redo={shared.frame.redo} simulator={simulator.clone()}
                 wait={shared.frame.wait} stuck={shared.stuck} playing={shared.frame.playing}
-                held={frame::is_held()} student={shared.student.clone()}
+                held={frame::is_held()} student={self.student_for_forms()}
                 shows_student={self.student_to_show().is_some()}
                 tools={shared.tools.clone()} lab={Destination::Lab(self.effects.slot())}
                 types_anywhere={self.state.types_anywhere}

@@ -3,6 +3,7 @@
 //! The app starts only after the answer, so it reads nobody's work and leaves the address alone.
 
 use super::{App, language};
+use crate::effect::address;
 use crate::platform::frame;
 use crate::storage::Seat;
 use crate::widgets::send;
@@ -29,7 +30,9 @@ enum Stage {
 /// The root component.
 #[component]
 pub(crate) fn Welcome() -> Html {
-    let must_ask = || frame::can_be_shared() && Seat::must_ask();
+    // An exam asks by itself, without showing who has been here.
+    let is_left_to_exam = || address::names_exam() && take_seat(Answer::Newcomer);
+    let must_ask = || frame::can_be_shared() && Seat::must_ask() && !is_left_to_exam();
     let stage = use_state(|| if must_ask() { Stage::Asking } else { Stage::Answered });
     if *stage == Stage::Answered {
         return html! { <App /> };
@@ -46,7 +49,11 @@ pub(crate) fn Welcome() -> Html {
     };
     let (occupied, mut buttons) = (Seat::occupied(), Vec::new());
     for (seat, student) in &occupied {
-        buttons.push(button("return", i_am(language, student), Answer::Returning(*seat)));
+        buttons.push(button(
+            "return",
+            i_am(language, student, &occupied),
+            Answer::Returning(*seat),
+        ));
     }
     if let [(seat, student)] = occupied.as_slice() {
         let label = say!(language => "page.student.owner", name = student.name);

@@ -35,6 +35,9 @@ pub(super) fn HandoverQuestion(Props { language, handover, dispatch }: &Props) -
     if let Newcomer::Named(student, then) = newcomer {
         buttons.push(button("rename", same, WorkCommand::Rename(student.clone(), then.clone())));
     }
+    // Most first names are those of a student at their own device, who has done all the work.
+    let is_first_name = handover.present.identity().is_empty() && !handover.is_known;
+    let all_mine = if is_first_name && buttons.len() > 1 { buttons.pop() } else { None };
     let seeds = Vec::from_iter(unsigned.iter().map(|work| work.entry.summary.head.seed));
     let newcomer = newcomer.clone();
     let onsubmit = dispatch.reform(move |event: SubmitEvent| {
@@ -49,6 +52,7 @@ pub(super) fn HandoverQuestion(Props { language, handover, dispatch }: &Props) -
     html! {
         <form class="say-what handover" {onsubmit}>
             <span tabindex="-1">{ sentence }</span>
+            { all_mine }
             if !unsigned.is_empty() {
                 <fieldset class="hand-in">
                     <legend>{ text!(language => "page.student.which") }</legend>
@@ -87,7 +91,8 @@ impl Wording {
         let Newcomer::Named(student, _) = newcomer else {
             return Self { sentence: say!(language => "page.student.before-change"), other, same };
         };
-        let (name, present) = (name_of(student), name_of(present));
+        // The other student's ID would reopen their exam.
+        let (name, present) = (name_of(student), &present.name);
         let sentence = if !present.is_empty() {
             say!(language => "page.student.other-name", present, name)
         } else if *is_known {

@@ -203,6 +203,7 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
         },
         Notice::Aside { slot } => kept_at(text!(language => "page.aside"), slot),
         Notice::Beside { slot } => kept_at(text!(language => "page.beside"), slot),
+        Notice::BetterAttempt { slot } => kept_at(text!(language => "page.better-attempt"), slot),
         Notice::Former { slot } => kept_at(text!(language => "page.former-lab"), slot),
         Notice::NeverEnded { slot } => html! {
             <>

@@ -6,11 +6,12 @@ use crate::lessons::{self, own_course};
 use crate::platform::{dom, frame, location};
 use crate::shared::{Destination, Intent, LabCommand, Notice, Screen};
 use crate::state::Action;
-use crate::storage::{self, Seat, Slot, tab};
+use crate::storage::{self, Seat, Slot, exams, tab};
 use crate::teaching::building::Build;
 use crate::{map, rehearsing, teaching};
 use api::Release;
-use lesson::work::{LESSON_LINK, LINK};
+use lesson::Lesson;
+use lesson::work::{self, LESSON_LINK, LINK};
 use wire::Sight;
 
 /// Behind the page's address: a lesson's name or address.
@@ -64,6 +65,17 @@ pub(super) fn course() -> Vec<Action> {
         .into_iter()
         .chain(is_home.then_some(Action::Page(Intent::Screen(Screen::Home))))
         .collect()
+}
+
+/// Whether the address is that of an exam, as far as can be told before a course is chosen.
+pub(crate) fn names_exam() -> bool {
+    let address = location::whole();
+    if let Some(at) = address.find(LESSON_LINK) {
+        let text = work::lesson_from_link(&own_part(&address[at..]));
+        return text.is_ok_and(|text| Lesson::header(&text).is_exam());
+    }
+    let name = address.split_once(LESSON).map(|(_, rest)| own_part(rest));
+    name.is_some_and(|name| exams::is_begun(&[name.trim_end_matches(".md"), ".md"].concat()))
 }
 
 /// A lesson that came as a file has no next one to offer.

@@ -8,9 +8,9 @@ use crate::platform::frame;
 use crate::shared::{Gate, LabCommand, Notice};
 use crate::state::Action;
 use crate::storage::arrivals::Entrance;
-use crate::storage::{Attempts, Journal, Open, Seat, Slot};
+use crate::storage::rule::Standing;
+use crate::storage::{Attempts, Journal, Open, Seat, Slot, exams};
 use authoring::identity::Label;
-use grading::is_same_student;
 use lesson::format::exam;
 use lesson::format::skim::Skimmed;
 use lesson::work::{self, Head, Student, WorkMetadata};
@@ -63,7 +63,11 @@ impl Effects {
         let gate = Gate { slot: Slot::Lesson(file), text, title, limit, begun };
         self.link.forget_held();
         self.open_something();
-        self.out.push(Action::Learn(learning::Action::Gate(gate)));
+        let examinee = self.examinee.take().filter(|(text, _)| *text == work::edition(&gate.text));
+        self.out.push(match examinee {
+            Some((_, student)) => Action::labs(LabCommand::BeginExam(gate.into(), student)),
+            None => Action::Learn(learning::Action::Gate(gate)),
+        });
     }
 
     pub(super) fn begin_replay(&mut self, work: Work) {
@@ -74,9 +78,7 @@ impl Effects {
 
     /// Begins an exam in the draw of a student, unless she has begun it already.
     pub(super) fn begin_exam(&mut self, Gate { slot, text, begun, .. }: Gate, student: Student) {
-        let is_hers =
-            |beginner: &Student| *beginner == student || is_same_student(beginner, &student);
-        if let Some((kept, _)) = begun.filter(|(_, beginner)| is_hers(beginner)) {
+        if let Some((kept, _)) = begun.filter(|(_, beginner)| exams::reopens(beginner, &student)) {
             return self.resume(&kept);
         }
         let journal = Journal::of(&slot);
@@ -104,4 +106,12 @@ pub(super) fn offer_of_replay(open: &Open) -> Option<Notice> {
     let (file, text) = (open.work.lesson.clone(), open.work.head.text.clone()?);
     let replay = LabCommand::Replay { from: former.slot.clone(), file, text };
     Some(Notice::OtherVersion { former: former.into(), replay })
+}
+
+/// A file from another device may hold a better attempt beside the latest, which is what opens.
+pub(super) fn offer_of_better(open: &Open) -> Option<Notice> {
+    let own = open.summary().filter(|it| it.note.standing == Standing::Brought && !it.is_exam)?;
+    let others = Seat::present().latest_attempts(|slot| slot.file() == own.slot.file());
+    let better = others.into_iter().filter(|it| it.is_same_text(&own) && it.passed > own.passed);
+    Some(Notice::BetterAttempt { slot: better.max_by_key(|attempt| attempt.passed)?.slot })
 }

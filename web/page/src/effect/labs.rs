@@ -1,6 +1,6 @@
 //! Which lab is open: it is found in the storage or beside the page, and given to the simulator.
 
-use super::entrance::offer_of_replay;
+use super::entrance::{offer_of_better, offer_of_replay};
 use super::{Effects, fetch, preview};
 use crate::platform::worker::{self, Said, Simulator};
 use crate::platform::{self, frame};
@@ -306,7 +306,8 @@ impl Effects {
             self.out.push(Action::Terminal(terminal::Action::Open(machine)));
         }
         self.link.release(orders);
-        self.out.extend(offer_of_replay(&open).map(Action::Notice));
+        self.out
+            .extend(offer_of_replay(&open).or_else(|| offer_of_better(&open)).map(Action::Notice));
         // The digest of the terminals is out of date with the next input.
         open.work.seen = 0;
         self.labs.push_back(open);

@@ -15,7 +15,7 @@
 //! | `link` | the orders that the simulator has not carried out yet |
 //! | `preview`, `echo` | what the page shows until it has |
 
-mod address;
+pub(crate) mod address;
 mod arrivals;
 mod check;
 mod drafts;
@@ -98,6 +98,10 @@ pub(crate) struct Effects {
     downloaded: Vec<Entry>,
     /// This student gets her file again as soon as a work that it lacked has become hers.
     awaits_file: Option<Student>,
+    /// This student has entered the exam with this edition, and the page has been loaded for that.
+    examinee: Option<(u64, Student)>,
+    /// The teacher's decisions that had no room in the storage.
+    unkept_decisions: grading::Decisions,
     out: Vec<Action>,
     /// Another tab, or a later page of this one, may have changed the storage meanwhile.
     _returns: [EventListener; 2],
@@ -140,6 +144,8 @@ impl Effects {
             unclaimed: Vec::new(),
             downloaded: Vec::new(),
             awaits_file: None,
+            examinee: None,
+            unkept_decisions: grading::Decisions::default(),
             _returns: ["focus", "pageshow"].map(|event| {
                 let look_again = dispatch.reform(|()| Action::custody(WorkCommand::LookAgain));
                 EventListener::new(&gloo::utils::window(), event, move |_| look_again.emit(()))
@@ -161,9 +167,7 @@ impl Effects {
             actions.extend(effects.return_to_recorder());
         }
         actions.extend(course.into_iter().chain(then).chain(stack));
-        if let Some([file, text]) = storage::take_waiting_exam() {
-            actions.push(Action::labs(LabCommand::dropped(&file, text)));
-        }
+        actions.extend(effects.continue_after_switch());
         (effects, actions)
     }
 

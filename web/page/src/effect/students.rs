@@ -5,15 +5,20 @@
 use super::Effects;
 use crate::platform::{dom, frame, location};
 use crate::shared::{
-    Destination, Handover, Intent, LabCommand, Newcomer, Notice, Screen, WorkCommand,
+    Destination, Gate, Handover, Intent, LabCommand, Newcomer, Notice, Screen, WorkCommand,
 };
 use crate::state::Action;
+use crate::storage::exams::{self, Admission};
 use crate::storage::portfolio::{Entry, InHand};
 use crate::storage::signing::Unsigned;
+use crate::storage::tab::{self, Errand};
 use crate::storage::{self, Open, Seat};
-use lesson::work::Student;
+use authoring::identity::Label;
+use grading::may_be_same_student;
+use lesson::work::{self, Student};
 use locale::say;
 use wasm_bindgen::JsValue;
+use wire::{Form, Purpose};
 
 impl Effects {
     fn unsigned(&mut self) -> Vec<Unsigned> {
@@ -29,6 +34,58 @@ impl Effects {
             return self.rename(student, *then);
         }
         self.ask_newcomer(Newcomer::Named(student, then), unsigned);
+    }
+
+    /// Leads a student to their own attempt or seat. Only unsigned work, or a name that may be a
+    /// correction, needs a question.
+    pub(super) fn enter_exam(&mut self, gate: Box<Gate>, student: Student) {
+        let exam = Label::of(&gate.text);
+        let begin =
+            |student: &Student| Intent::Labs(LabCommand::BeginExam(gate.clone(), student.clone()));
+        if !frame::can_be_shared() {
+            return self.rename(student.clone(), begin(&student));
+        }
+        match exams::admit(&exam, &student) {
+            Admission::Begun(seat, beginner) if seat == Seat::present() => {
+                self.out.push(Action::Page(begin(&beginner)));
+            }
+            Admission::Begun(seat, beginner) => {
+                set_errand(seat, &begin(&beginner));
+                self.switch_to(seat);
+            }
+            Admission::NeedsId => {
+                self.out.push(Action::Notice(Notice::plain(say!("page.exam.needs-id"))));
+            }
+            Admission::New => {
+                let has_begun_here = self.unsigned().iter().any(|work| work.is_of_this_visit);
+                let is_another = match Seat::present().student() {
+                    Some(present) => !may_be_same_student(&present, &student),
+                    None => Seat::of(&student).is_some(),
+                };
+                let then = Box::new(begin(&student));
+                if is_another && !has_begun_here {
+                    return self.become_student(Newcomer::Named(student, then), &[]);
+                }
+                self.sign(student, then);
+            }
+        }
+    }
+
+    /// Does what the student of this seat had asked for before the page was loaded. Their name
+    /// covers the work that they have brought along.
+    pub(super) fn continue_after_switch(&mut self) -> Option<Action> {
+        let owner = Seat::present().student();
+        Some(match tab::take_errand()? {
+            Errand::Exam { file, text, student } => {
+                self.examinee = Some((work::edition(&text), student));
+                Action::labs(LabCommand::dropped(&file, text))
+            }
+            Errand::Download { is_leaving } => {
+                let purpose = if is_leaving { Purpose::Leaving } else { Purpose::Download };
+                Action::Page(Intent::Share(Form::All(owner.clone()?, purpose)).signed_by(owner?))
+            }
+            Errand::Certificate => Action::Page(Intent::Certificate.signed_by(owner?)),
+        })
     }
 
     /// Whoever has begun nothing in this tab has nothing to take along.
@@ -56,7 +113,7 @@ impl Effects {
         self.out.push(Action::Page(then));
     }
 
-    /// The chosen attempts go with the newcomer, and so does the exam that was about to begin.
+    /// The chosen attempts go with the newcomer, and so does what they were about to do.
     pub(super) fn become_student(&mut self, newcomer: Newcomer, seeds: &[u64]) {
         let seat = match newcomer {
             Newcomer::At(seat) => seat.unwrap_or_else(Seat::unused),
@@ -66,9 +123,7 @@ impl Effects {
                     let no_room = Notice::plain(say!("page.student.no-room"));
                     return self.out.push(Action::Notice(no_room));
                 }
-                if let Intent::Labs(LabCommand::BeginExam(gate, _)) = *then {
-                    storage::set_waiting_exam(gate.slot.file(), &gate.text);
-                }
+                set_errand(seat, &then);
                 seat
             }
         };
@@ -84,7 +139,7 @@ impl Effects {
         self.load_home();
     }
 
-    /// Deletes the student's work, unless it has grown since she downloaded it.
+    /// Deletes the work that the student has downloaded, unless it has grown since.
     pub(super) fn leave_browser(&mut self) {
         let entries = self.entries();
         let is_in_file = |entry: &Entry| self.downloaded.iter().any(|then| then.is_as_far(entry));
@@ -94,8 +149,10 @@ impl Effects {
         *self.open_lab() = Open::default();
         let dispatch = self.dispatch.clone();
         wasm_bindgen_futures::spawn_local(async move {
-            Seat::present().leave().await;
-            dispatch.emit(Action::custody(WorkCommand::LookAgain));
+            let is_empty = Seat::present().leave().await;
+            let next =
+                if is_empty { WorkCommand::LookAgain } else { WorkCommand::Switch(Seat::unused()) };
+            dispatch.emit(Action::custody(next));
         });
     }
 
@@ -106,5 +163,16 @@ impl Effects {
         self.out.push(Action::Page(Intent::Screen(Screen::Home)));
         location::replace(&Destination::Screen(Screen::Home).address(), &JsValue::NULL);
         dom::reload();
+    }
+}
+
+fn set_errand(seat: Seat, intent: &Intent) {
+    if let Intent::Labs(LabCommand::BeginExam(gate, student)) = intent {
+        let (file, text) = (gate.slot.file().to_owned(), gate.text.clone());
+        tab::set_errand(seat, &Errand::Exam { file, text, student: student.clone() });
+    } else if let Intent::Share(Form::All(_, purpose)) = intent {
+        tab::set_errand(seat, &Errand::Download { is_leaving: *purpose == Purpose::Leaving });
+    } else if *intent == Intent::Certificate {
+        tab::set_errand(seat, &Errand::Certificate);
     }
 }

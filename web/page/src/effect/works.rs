@@ -51,6 +51,7 @@ impl Effects {
             WorkCommand::TakenIn { lesson } => self.follow_taken(lesson),
             WorkCommand::LookAgain => self.look_again(),
             WorkCommand::Sign(student, then) => self.sign(student, then),
+            WorkCommand::EnterExam(gate, student) => self.enter_exam(gate, student),
             WorkCommand::Rename(student, then) => self.rename(student, *then),
             WorkCommand::Change(seat) => self.change_student(seat),
             WorkCommand::Become(newcomer, seeds) => self.become_student(newcomer, &seeds),
@@ -251,8 +252,7 @@ impl Effects {
         if purpose == Purpose::Leaving {
             self.downloaded = self.entries();
         }
-        let is_left_out = |entry: &&Entry| entry.summary.is_begun && !entry.travels;
-        let left_out = self.downloaded.iter().filter(is_left_out).count();
+        let left_out = Seat::present().not_downloaded(&self.downloaded).len();
         let dispatch = self.dispatch.clone();
         spawn_local(async move {
             let Gathered { works, missing, contents } =

@@ -22,7 +22,12 @@ pub(super) fn who(props: &Props) -> Html {
         false => say!(language => "page.student.returning"),
     };
     let back_to = |(seat, student): &(Seat, Student)| {
-        labelled_button(props, "return", i_am(language, student), WorkCommand::Change(Some(*seat)))
+        labelled_button(
+            props,
+            "return",
+            i_am(language, student, &props.kept.others),
+            WorkCommand::Change(Some(*seat)),
+        )
     };
     let mut buttons = Vec::new();
     if is_named || !props.kept.works.is_empty() {

@@ -2,8 +2,8 @@
 
 use super::Action;
 use crate::shared::Gate;
-use crate::widgets::student::{StudentFields, is_named, name_of, on_student};
-use crate::widgets::{send, to_home};
+use crate::widgets::student::{StudentFields, is_named, on_student};
+use crate::widgets::to_home;
 use lesson::work::Student;
 use locale::{Language, say, text};
 use yew::prelude::*;
@@ -16,8 +16,6 @@ pub(crate) fn gate(
     dispatch: &Callback<Action>,
 ) -> Html {
     let about = if is_named() { text!("page.exam.named") } else { text!("page.exam.about") };
-    // With her name in the form, the next student would only have to press the button.
-    let student = if gate.begun.is_some() { Student::default() } else { student.clone() };
     html! {
         <main class="screen"><div class="column">
             <h2 tabindex="-1">{ &gate.title }</h2>
@@ -25,17 +23,9 @@ pub(crate) fn gate(
             if let Some(count) = gate.limit {
                 <p><b>{ say!(language => "page.exam.limit", count) }</b></p>
             }
-            if let Some((_, beginner)) = &gate.begun {
-                <p class="acts">
-                    <span>{ say!(language => "page.exam.begun", name = name_of(beginner)) }</span>
-                    <button type="button" class="btn p" data-reply="resume"
-                        onclick={send(dispatch, Action::ResumeExam(beginner.clone()))}>
-                        { text!(language => "page.exam.resume") }</button>
-                </p>
-                <p>{ text!(language => "page.exam.other-student") }</p>
-            }
+            if !is_named() { <p>{ text!(language => "page.exam.return") }</p> }
             <form class="all" data-gate="" onsubmit={on_student(dispatch, Action::BeginExam)}>
-                <StudentFields {language} {student} />
+                <StudentFields {language} student={student.clone()} />
                 <div class="acts">
                     <button type="submit" class="btn p">
                         { text!(language => "page.exam.begin") }</button>

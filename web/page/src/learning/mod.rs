@@ -27,7 +27,7 @@ pub(crate) use pane::LessonPane;
 use crate::lessons;
 use crate::lessons::progress::Progress;
 use crate::platform::dom::Part;
-use crate::shared::{Effect, Gate, Intent, LabCommand, Screen, Shared, Tab, and, set};
+use crate::shared::{Effect, Gate, Intent, LabCommand, Screen, Shared, Tab, WorkCommand, and, set};
 use crate::storage::{Help, Slot};
 use api::Timestamp;
 use lesson::Ask;
@@ -80,8 +80,6 @@ pub(crate) enum Action {
     /// An exam asks who its student is.
     Gate(Gate),
     BeginExam(Student),
-    /// The student who began the exam goes on, under whatever name the seat has by now.
-    ResumeExam(Student),
     SkipStep,
     /// The kept attempts have passed these steps.
     Ready(Progress),
@@ -141,12 +139,8 @@ impl State {
                 and(set(&mut self.gate, gate), Effect::Ask(Intent::Screen(Screen::Gate)))
             }
             Action::BeginExam(student) => {
-                let begin = LabCommand::BeginExam(self.gate.clone().into(), student.clone());
-                vec![Effect::Ask(Intent::Labs(begin).signed_by(student))]
-            }
-            Action::ResumeExam(beginner) => {
-                let resume = LabCommand::BeginExam(self.gate.clone().into(), beginner);
-                vec![Effect::Ask(Intent::Labs(resume))]
+                let enter = WorkCommand::EnterExam(self.gate.clone().into(), student);
+                vec![Effect::Ask(Intent::WorkCommand(enter))]
             }
             Action::SkipStep => {
                 vec![Effect::Workbench(ToWorker::SkipStep), Effect::Workbench(ToWorker::TurnPage)]

@@ -216,7 +216,7 @@ pub(crate) struct Gate {
     pub(crate) title: String,
     /// Its minutes.
     pub(crate) limit: Option<u32>,
-    /// The attempt that somebody has begun in this browser, and her name.
+    /// The attempt that somebody has begun in this browser, and who that was.
     pub(crate) begun: Option<(Slot, Student)>,
 }
 

@@ -42,6 +42,8 @@ pub(crate) enum Notice {
     NewEdition { replay: Option<LabCommand> },
     /// The student has worked in another version of the lesson that has just begun.
     OtherVersion { former: Box<Summary>, replay: LabCommand },
+    /// The attempt in this place has passed more steps than the one that has opened.
+    BetterAttempt { slot: Slot },
     /// A shared lab has opened with its reader's changes.
     ChangedCopy { sent: Box<Work> },
     /// The student has asked for the file of all her works.
@@ -57,8 +59,8 @@ pub(crate) enum Notice {
     Whose { arrival: Arrival, signer: Student, present: Student, may_be_another: bool },
     /// The page asks which of the work here is a newcomer's.
     Handover(Box<Handover>),
-    /// The student's work goes once she has this file, which lacks so many of the kept works.
-    /// Without any work of hers there is no file.
+    /// The student's work goes once they have this file. So many works are not in it, and stay.
+    /// Without any work of theirs there is no file.
     ConfirmLeaving { file: Option<String>, left_out: usize },
     /// The browser does not give out what is kept in this place now; nothing of it was touched.
     Unread { slot: Slot },
@@ -165,6 +167,7 @@ impl Notice {
             || matches!(self, Self::ChangedCopy { .. } | Self::Trial(_) | Self::MissingEdition)
             || matches!(self, Self::Common(wire::Notice::OtherEnd | wire::Notice::Plain(_)))
             || matches!(self, Self::Common(wire::Notice::Files(Told::NotPut(..))))
+            || matches!(self, Self::BetterAttempt { .. })
             || self.is_of_offer()
             || self.is_long_paste()
     }

@@ -1,6 +1,6 @@
 //! Commands about saved works and their owners.
 
-use super::Intent;
+use super::{Gate, Intent};
 use crate::storage::rule::Summary;
 use crate::storage::{Seat, Slot};
 use lesson::work::Student;
@@ -35,7 +35,9 @@ pub(crate) enum WorkCommand {
     LookAgain,
     /// A form has given a name. The intent follows, unless that may be another student's.
     Sign(Student, Box<Intent>),
-    /// The same, when she has said that she only corrects her name.
+    /// The same for the form at an exam's entrance.
+    EnterExam(Box<Gate>, Student),
+    /// A form has given a name, and the student has said that all work here is theirs.
     Rename(Student, Box<Intent>),
     /// The student of this seat wants to take over, or a new one.
     Change(Option<Seat>),

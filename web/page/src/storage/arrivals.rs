@@ -2,7 +2,7 @@
 
 use super::attempts::IsOpen;
 use super::portfolio::InHand;
-use super::rule::{Standing, Summary, matters};
+use super::rule::{Standing, Summary};
 use super::{Attempts, Journal, Seat, Slot, Unread};
 use authoring::identity::Label;
 use lesson::format::attached;
@@ -33,7 +33,7 @@ pub(crate) struct Unmoved {
 
 /// Whether a link or a file of work holds nothing but its lesson.
 pub(crate) fn is_untouched_lesson(work: &Work) -> bool {
-    !work.lesson.is_empty() && !work.inputs.iter().any(|act| matters(&act.input))
+    !work.lesson.is_empty() && !work.inputs.iter().any(|act| act.input.matters())
 }
 
 /// The same commands as a new work in another version of their lesson. It claims no step, so only
@@ -53,7 +53,7 @@ impl Journal {
         // A replay may add the steps and files that it gives back.
         let instants = |work: &Work| {
             let is_input =
-                |act: &&TimedInput| matters(&act.input) && !matches!(act.input, UserInput::Own(_));
+                |act: &&TimedInput| act.input.matters() && !matches!(act.input, UserInput::Own(_));
             Vec::from_iter(work.inputs.iter().filter(is_input).map(|act| act.at))
         };
         self.peek().await.is_ok_and(|copy| instants(&copy) != instants(sent))
@@ -197,6 +197,9 @@ impl Seat {
             if to.store_as_attempts(vec![work], is_open).await > 0 {
                 unmoved.without_room += 1;
             } else if to != self && journal.note().standing.is_own() {
+                if to.setting("open").is_none() && !from.file().is_empty() {
+                    to.set_setting("open", &from.lasting().key());
+                }
                 self.disown(journal);
             } else if !stays {
                 Attempts { seat: self, file: from.file() }.delete(&from);

@@ -9,6 +9,7 @@
 //! | `attempts` | one student's attempts at one lesson, as they are stored |
 //! | `arrivals` | which attempt a lesson from outside opens, and whose a work from outside is |
 //! | `drafts` | the lesson that is being written, and those that it has replaced |
+//! | `exams` | who may go on with an exam that was begun here |
 //! | `handed_out` | the lessons that a teacher has handed out here |
 //! | `help` | how much help an attempt has taken since its start |
 //! | `open` | the lab in which this page works |
@@ -27,6 +28,7 @@ pub(crate) mod attempts;
 #[cfg_attr(all(test, not(target_arch = "wasm32")), path = "terms/device.rs")]
 mod device;
 pub(crate) mod drafts;
+pub(crate) mod exams;
 pub(crate) mod handed_out;
 mod help;
 mod journal;
@@ -124,19 +126,6 @@ pub(crate) fn set_stack(texts: [&str; 2]) {
     for (key, text) in STACK.into_iter().zip(texts) {
         device::set_of_tab(key, Some(text));
     }
-}
-
-const WAITING_EXAM: &str = "enxame.waiting-exam";
-
-/// Lets an exam's file and text outlast the reload that brings the next student.
-pub(crate) fn set_waiting_exam(file: &str, text: &str) {
-    device::set_of_tab(WAITING_EXAM, Some(&json(&[file, text])));
-}
-
-pub(crate) fn take_waiting_exam() -> Option<[String; 2]> {
-    let kept = device::get_of_tab(WAITING_EXAM)?;
-    device::set_of_tab(WAITING_EXAM, None);
-    serde_json::from_str(&kept).ok()
 }
 
 /// The inputs kept of a lab, from wherever they are. From now on no other page writes it.

@@ -1,7 +1,8 @@
 //! The lab in which this page works, and what becomes of each change that the simulator reports.
 
-use super::rule::{Note, Standing, Summary, matters};
+use super::rule::{Note, Standing, Summary};
 use super::{Attempts, Help, Journal, Save, Seat, Slot};
+use grading::is_same_student;
 use lesson::Work;
 use lesson::work::{TimedInput, WorkMetadata};
 
@@ -23,6 +24,15 @@ pub(crate) struct Open {
     known_date: i64,
 }
 
+/// Whether a free lab has come with commands that nothing shows to be this student's. It becomes
+/// theirs with their first command.
+fn is_lab_of_another(seat: Seat, slot: &Slot, work: &Work) -> bool {
+    let both = seat.student().zip(work.record.student.as_ref());
+    matches!(slot, Slot::Linked(_))
+        && work.inputs.iter().any(|act| act.input.runs())
+        && both.is_none_or(|(own, signer)| !is_same_student(&own, signer))
+}
+
 impl Open {
     /// A lab that a journal has loaded.
     pub(crate) fn kept(journal: Journal, work: Work) -> Self {
@@ -40,6 +50,9 @@ impl Open {
     pub(crate) fn in_place(mut journal: Journal, work: Work) -> Self {
         let mut standing = journal.note().standing;
         if standing == Standing::Unsorted && !journal.is_kept() {
+            standing = Standing::Unclaimed;
+        }
+        if !journal.is_kept() && is_lab_of_another(journal.seat, &journal.slot, &work) {
             standing = Standing::Unclaimed;
         }
         let visit = Attempts { seat: journal.seat, file: &work.lesson }.visit_of(work.head.seed);
@@ -126,7 +139,11 @@ impl Open {
     }
 
     pub(crate) fn keep_act(&mut self, act: TimedInput) {
-        let matters = matters(&act.input);
+        let matters = act.input.matters();
+        if self.is_free() && self.standing == Standing::Unclaimed && act.input.runs() {
+            self.standing = Standing::UnderWay;
+            self.journal.set_standing(self.standing);
+        }
         self.work.now = self.work.now.max(act.at);
         self.work.inputs.push(act);
         self.journal.append(&self.work.inputs);

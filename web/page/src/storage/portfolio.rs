@@ -307,12 +307,26 @@ impl Seat {
         Journal::at(self, &Slot::Linked(String::new())).pieces().await;
     }
 
-    /// Deletes all that the student has here, but for her records.
-    pub(crate) async fn leave(self) {
-        for slot in self.slots().iter().rev() {
+    /// The works that the file of all works lacks, whole or in part.
+    pub(crate) fn not_downloaded(self, entries: &[Entry]) -> Vec<Slot> {
+        let has_unsaved = |slot: &Slot| Journal::at(self, slot).get(Part::Unsaved).is_some();
+        let is_missing =
+            |it: &&Entry| it.summary.is_begun && !it.travels || has_unsaved(&it.summary.slot);
+        let slots = entries.iter().filter(is_missing).map(|entry| entry.summary.slot.clone());
+        slots.chain(self.damaged()).collect()
+    }
+
+    /// Deletes what the student's file holds, but for the records, and says whether that was all.
+    /// Anything else stays under the student's name, so that nobody else signs it.
+    pub(crate) async fn leave(self) -> bool {
+        let staying = self.not_downloaded(&self.list(None));
+        for slot in self.slots().iter().rev().filter(|slot| !staying.contains(slot)) {
             self.attempts(slot.file()).delete(slot);
         }
-        self.vacate();
+        if staying.is_empty() {
+            self.vacate();
+        }
         self.wait_for_database().await;
+        staying.is_empty()
     }
 }

@@ -8,6 +8,7 @@ use super::{Journal, Slot, device};
 use grading::is_same_student;
 use lesson::format::exam::plain_identity;
 use lesson::work::Student;
+use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 
 /// The key of the seat at which a new tab begins. Each tab also keeps its own under it.
@@ -30,7 +31,7 @@ thread_local! {
 }
 
 /// One student's part of the storage.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Seat {
     number: u16,
 }

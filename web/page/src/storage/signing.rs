@@ -28,11 +28,10 @@ impl Seat {
         }
     }
 
-    /// Whether a name covers all work here without a question. A first one does not cover what
-    /// earlier visitors may have left.
+    /// Whether a name covers all work here without a question. A first one covers none, since even
+    /// this tab may have been somebody else's.
     pub(crate) fn accepts(self, student: &Student, unsigned: &[Unsigned]) -> bool {
-        self.may_be_named(student)
-            && (self.student().is_some() || unsigned.iter().all(|work| work.is_of_this_visit))
+        self.may_be_named(student) && (self.student().is_some() || unsigned.is_empty())
     }
 
     /// Puts a name under all work here. Work that was done under a different one goes on saying so.

@@ -1,11 +1,33 @@
 //! What a tab remembers through a reload.
 
 use super::rule::{Standing, Summary};
-use super::{Open, Seat, Slot, device};
-use lesson::work::WorkMetadata;
+use super::{Open, Seat, Slot, device, json};
+use lesson::work::{Student, WorkMetadata};
+use serde::{Deserialize, Serialize};
 
 const ATTEMPT: &str = "enxame.attempt";
 const VISIT: &str = "enxame.visit";
+const ERRAND: &str = "enxame.errand";
+
+/// What a student was about to do when the page had to be loaded for them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Errand {
+    Exam { file: String, text: String, student: Student },
+    Download { is_leaving: bool },
+    Certificate,
+}
+
+pub(crate) fn set_errand(seat: Seat, errand: &Errand) {
+    device::set_of_tab(ERRAND, Some(&json(&(seat, errand))));
+}
+
+/// None if the change of seat has failed, so that no errand is done for somebody else.
+pub(crate) fn take_errand() -> Option<Errand> {
+    let kept = device::get_of_tab(ERRAND)?;
+    device::set_of_tab(ERRAND, None);
+    let (seat, errand): (Seat, Errand) = serde_json::from_str(&kept).ok()?;
+    (seat == Seat::present()).then_some(errand)
+}
 
 /// A number that tells this tab from others. It is never 0.
 pub(super) fn visit() -> u32 {

@@ -3,6 +3,7 @@
 use super::field;
 use crate::platform::{dom, frame};
 use crate::shared::Intent;
+use crate::storage::Seat;
 use lesson::work::Student;
 use locale::{Language, say, text};
 use wire::{Form, Purpose};
@@ -32,11 +33,16 @@ pub(crate) fn name_of(student: &Student) -> String {
     }
 }
 
-/// The label of the button that returns to a student's seat.
-pub(crate) fn i_am(language: Language, student: &Student) -> String {
+/// The label of the button that returns to a student's seat. An ID reopens its student's exam, so
+/// it is shown only to tell namesakes apart.
+pub(crate) fn i_am(language: Language, student: &Student, all: &[(Seat, Student)]) -> String {
+    let has_namesake = all.iter().filter(|(_, other)| other.name == student.name).count() > 1;
     match student.identity() {
         "" => say!(language => "page.student.nameless"),
-        _ => say!(language => "page.student.i-am", name = name_of(student)),
+        _ if has_namesake || student.name.is_empty() => {
+            say!(language => "page.student.i-am", name = name_of(student))
+        }
+        _ => say!(language => "page.student.i-am", name = student.name),
     }
 }
 
@@ -63,8 +69,8 @@ pub(crate) fn StudentFields(Props { language, student }: &Props) -> Html {
                     autocorrect="off" maxlength={MAX_LENGTH}
                     pattern=".*\\S.*" value={student.name.clone()} /></label>
             <label class="field grow"><span>{ text!(*language => "page.your-key") }</span>
-                <input name="key" autocapitalize="off" autocorrect="off" {readonly}
-                    maxlength={MAX_LENGTH} value={student.key.clone()} /></label>
+                <input name="key" autocapitalize="off" autocorrect="off" autocomplete="off"
+                    {readonly} maxlength={MAX_LENGTH} value={student.key.clone()} /></label>
         </>
     }
 }

@@ -145,7 +145,7 @@ fn sign(device: &Journey, [name, key]: Student, button: &str) -> Result<()> {
 
 fn download_all(device: &Journey, student: Student) -> Result<String> {
     sign(device, student, "[type=submit]")?;
-    device.offered_text()
+    device.own_works()
 }
 
 fn bring(device: &Journey, file: &str) -> Result<()> {

@@ -36,9 +36,29 @@ fn her_file_at_a_classmates_computer_is_hers_alone() -> Result<()> {
     school.press("[data-reply=mine]")?;
     school.see("[data-lesson-finished]")?;
     let sheet = teacher.sheet(&[("a.json", &file), ("b.json", &download_all(&school, BRUNO)?)])?;
-    let is_remarked = |row: &str| row.contains("b.json") && row.contains("a.json");
-    ensure!(sheet.lines().any(|row| row.contains("Bruno") && is_remarked(row)), "{sheet}");
-    Ok(())
+    ensure!(sheet.contains("Reis;Redes A;;") && sheet.contains("Reis;Redes B;1;"), "{sheet}");
+    teacher.browser.wait_for_text(".question", "quem assinou primeiro foi Ana Lima")
+}
+
+#[test]
+fn the_first_name_takes_only_the_ticked_lessons_and_gets_its_file() -> Result<()> {
+    let teacher = Teacher::new()?;
+    let school = teacher.new_device()?;
+    study(&school, 'a', 1..=2)?;
+    study(&school, 'b', 1..=1)?;
+    sign(&school, BRUNO, "[type=submit]")?;
+    school.wait_for_text(".handover label", "Redes B")?;
+    school.screenshot("first-name-360", 360, 640)?;
+    in_view(&school, "[data-reply=rename]")?;
+    in_view(&school, "[data-reply=take]")?;
+    school.screenshot("first-name", 1366, 650)?;
+    school.press(".handover [type=checkbox]")?;
+    change_student(&school, "[data-reply=take]")?;
+    school.wait_for_text("[data-included]", "Redes B: 1 de 3")?;
+    ensure!(!school.text("[data-included]")?.contains("Redes A"), "he has her lesson");
+    school.wait_for_text("[data-go-on]", "Redes B")?;
+    change_student(&school, "[data-custody=return]")?;
+    teacher.agrees_with(&school, ANA, [2, 0])
 }
 
 #[test]

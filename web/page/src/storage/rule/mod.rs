@@ -8,9 +8,8 @@ use super::{Help, Slot};
 use authoring::identity::Label;
 use lesson::Work;
 use lesson::format::skim::Skimmed;
-use lesson::work::{self, Head, TimedInput, UserInput, WorkMetadata};
+use lesson::work::{self, Head, Log, WorkMetadata};
 use serde::{Deserialize, Serialize};
-use terminal::WorkbenchInput;
 
 /// How a kept work stands to the student at whose seat it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -184,40 +183,16 @@ impl Summary {
 pub(super) struct Attempt {
     pub(super) summary: Summary,
     pub(super) work: Work,
-    /// Its inputs in whole lines, as a link has them too, up to the last one that matters.
-    lines: Vec<TimedInput>,
-}
-
-/// Whether a student would miss an input. A half-typed line or a window's size is no work.
-pub(super) fn matters(input: &UserInput) -> bool {
-    input.runs()
-        || matches!(
-            input,
-            UserInput::Own(_)
-                | UserInput::Workbench(WorkbenchInput::PutFile { .. } | WorkbenchInput::Supply(_))
-        )
+    log: Log,
 }
 
 impl Attempt {
     pub(super) fn new(slot: &Slot, work: Work, note: Note) -> Self {
-        let mut lines = work::in_lines(&work.inputs);
-        lines
-            .truncate(lines.iter().rposition(|act| matters(&act.input)).map_or(0, |last| last + 1));
-        Self { summary: Summary::of(slot, &work, note), work, lines }
+        Self { summary: Summary::of(slot, &work, note), log: Log::of(&work), work }
     }
 
-    /// Whether this holds all of the other attempt. A step may end without an input, as time
-    /// passes.
     pub(super) fn continues(&self, other: &Self) -> bool {
-        let (own, theirs) = (&self.summary.head, &other.summary.head);
-        let is_same_text = own.edition.zip(theirs.edition).is_none_or(|(own, other)| own == other);
-        let is_same_lab =
-            (own.seed, own.free, own.docker) == (theirs.seed, theirs.free, theirs.docker);
-        let mut pairs = self.lines.iter().zip(&other.lines);
-        (is_same_lab && is_same_text || other.lines.is_empty())
-            && self.summary.passed >= other.summary.passed
-            && self.lines.len() >= other.lines.len()
-            && pairs.all(|(own, theirs)| own.at == theirs.at && own.input == theirs.input)
+        self.log.continues(&other.log)
     }
 
     /// Steps that were given back count for no teacher, so such an attempt outdoes no other.

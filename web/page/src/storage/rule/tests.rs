@@ -3,6 +3,8 @@
 use super::Standing::{Brought, Left, Spare, UnderWay};
 use super::*;
 use lesson::work::Owned;
+use lesson::work::{TimedInput, UserInput};
+use terminal::WorkbenchInput;
 
 const TEXT: &str = "---\nid: a\ntitle: A\n---\n## Um\n## Dois\n## Três\n";
 

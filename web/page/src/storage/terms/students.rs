@@ -3,7 +3,10 @@
 use super::lab::{self, STEPS, at_once};
 use super::scenes::{FILE, attempt, empty_browser};
 use super::{BROWSER, hand_in, new_tab, shown, student};
-use crate::storage::Seat;
+use crate::storage::exams::{self, Admission};
+use crate::storage::{Journal, Open, Seat, Slot};
+use authoring::identity::Label;
+use lesson::work::{Date, Head, Student, TimedInput, WorkMetadata};
 
 fn new_tab_asks() -> bool {
     new_tab();
@@ -74,12 +77,62 @@ fn a_newcomer_takes_his_work_along_and_leaves_hers_whole() {
 }
 
 #[test]
-fn a_first_name_asks_about_the_work_of_earlier_visits() {
+fn a_first_name_asks_about_all_unsigned_work() {
     let seat = empty_browser();
+    assert!(seat.accepts(&student(0), &seat.unsigned(None)), "there is nothing to sign");
     attempt(seat, FILE, 1, 1);
-    assert!(seat.accepts(&student(0), &seat.unsigned(None)));
+    assert!(!seat.accepts(&student(0), &seat.unsigned(None)), "two may have used one tab");
     new_tab();
     attempt(seat, "b.md", 2, 1);
-    assert!(!seat.accepts(&student(1), &seat.unsigned(None)));
     assert_eq!(offered(seat), [(2, true), (1, false)]);
+    let own = Seat::unused();
+    at_once(seat.move_to(own, seat.moves_of(&[2], None), None, &|_| false));
+    assert_eq!((offered(seat), own.setting("open")), (vec![(1, false)], Some("b.md".into())));
+}
+
+#[test]
+fn leaving_deletes_only_what_the_file_holds() {
+    let seat = empty_browser();
+    seat.name(&student(0));
+    attempt(seat, FILE, 1, STEPS);
+    let classmates = lab::with_first_step(lab::new_work("b.md", lab::text("b.md", 0), 2));
+    at_once(seat.keep_to_look_at(vec![classmates]));
+    assert_eq!(hand_in(seat, &student(0), None).len(), 1);
+    assert!(!at_once(seat.leave()));
+    let left = Vec::from_iter(seat.list(None).iter().map(|it| it.summary.slot.file().to_owned()));
+    assert_eq!((left, seat.student()), (vec!["b.md".to_owned()], Some(student(0))));
+}
+
+#[test]
+fn a_free_lab_from_a_link_is_handed_in_only_after_a_command_in_it() {
+    let seat = empty_browser();
+    let mut shared = lab::with_first_step(lab::new_work(FILE, lab::text(FILE, 0), 1));
+    (shared.lesson, shared.head) = (String::new(), Head::free(1, (0, 1), Default::default()));
+    let mut open = Open::in_place(Journal::at(seat, &Slot::beside(&shared)), shared.clone());
+    assert_eq!(hand_in(seat, &student(0), None), []);
+    let last = shared.inputs.pop().unwrap();
+    open.keep_act(TimedInput { at: last.at + 1, ..last });
+    assert_eq!(hand_in(seat, &student(0), None).len(), 1);
+}
+
+#[test]
+fn an_exam_reopens_only_for_the_id_or_else_the_name_that_began_it() {
+    let seat = empty_browser();
+    let text = lab::text(FILE, 0).replacen("\ntitle:", "\nexam: yes\ntitle:", 1);
+    let [bruno, ana] = [Student::new("Bruno Reis", "2026-1"), Student::new("Ana Lima", "")];
+    for (seat, seed, beginner) in [(seat, 1, &bruno), (Seat::unused(), 2, &ana)] {
+        seat.reserve();
+        let record = WorkMetadata::of_exam(beginner.clone(), Date::default());
+        Open::new_attempt(seat, lab::new_work(FILE, text.clone(), seed).with_record(record));
+    }
+    let admit = |name, key| exams::admit(&Label::of(&text), &Student::new(name, key));
+    assert_eq!(admit("B. Reis", "20261"), Admission::Begun(seat, bruno));
+    assert!(
+        matches!(admit("ana lima", "7"), Admission::Begun(own, who) if own != seat && who == ana)
+    );
+    assert_eq!(
+        [admit("Bruno Reis", ""), admit("Bruno Reis", "b@x.br")],
+        [const { Admission::NeedsId }; 2]
+    );
+    assert_eq!([admit("Bruno Reis", "2026-2"), admit("Caio", "")], [const { Admission::New }; 2]);
 }

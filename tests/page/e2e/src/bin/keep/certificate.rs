@@ -23,6 +23,7 @@ pub(crate) fn of_two_lessons() -> Result<String> {
     journey.goto("?tela=certificado")?;
     journey.see(".certificate")?;
     journey.type_into("[data-certify] input", &format!("{NAME}{ENTER}"))?;
+    journey.press("[data-reply=rename]")?;
     journey.wait_for_text(".certificate .who", NAME)?;
     let code = journey.text(".certificate h3")?;
     journey.keep_downloads()?;

@@ -143,9 +143,8 @@ fn in_a_teachers_course() -> Result<String> {
     shown.insert("redes-ii--leve".to_owned(), work(&journey, &lines)?);
     journey.press("[data-lesson-menu]")?;
     journey.pick("[data-open-lesson$='prova.md']")?;
-    journey.see("[data-gate]")?;
-    journey.type_into("[data-gate] [name=name]", "Ana Lima")?;
-    journey.type_into("[data-gate] [name=key]", &format!("ana@example.org{ENTER}"))?;
+    journey.enter_exam("Ana Lima", "ana@example.org")?;
+    journey.press("[data-reply=rename]")?;
     journey.press("[data-skip-step]")?;
     let lines = ["docker service create -d --name outro nginx", "docker service ls"];
     shown.insert("redes-ii--prova".to_owned(), work(&journey, &lines)?);

@@ -195,7 +195,7 @@ fn all_works(journey: &Journey, [name, key]: Student) -> Result<String> {
         journey.keys(text)?;
     }
     journey.keys(&ENTER.to_string())?;
-    journey.offered_text()
+    journey.own_works()
 }
 
 fn drop_works(journey: &Journey, file: &str) -> Result<()> {
