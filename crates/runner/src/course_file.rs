@@ -28,7 +28,7 @@ pub(crate) fn is_markdown(file: &Path) -> bool {
 }
 
 /// The files of a file's folder, by name.
-fn neighbours(file: &Path) -> Vec<PathBuf> {
+pub(crate) fn neighbours(file: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(file.with_file_name(".")).into_iter().flatten().flatten();
     let mut all: Vec<_> = entries.map(|entry| file.with_file_name(entry.file_name())).collect();
     all.sort();

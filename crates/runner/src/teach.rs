@@ -112,7 +112,7 @@ pub enum Teach {
     #[command(about = say!("enxame.help.rehearse"), after_help = say!("enxame.help.rehearse.more"))]
     Rehearse(crate::rehearse::Options),
     #[command(about = say!("enxame.help.grade"), after_help = say!("enxame.help.grade.more"))]
-    Grade(grade::Options),
+    Grade(Box<grade::Options>),
 }
 
 fn record_help() -> String {

@@ -76,7 +76,7 @@ impl Worker {
             ToWorker::Outside => lab.outside(),
 
             ToWorker::Count(input) => tools.class.count(input),
-            ToWorker::Export(export) => news.extend(tools.class.export(&export)),
+            ToWorker::Export(export) => tools.class.export(export),
             ToWorker::HandOut(text) => tools.last_opened.hand_out(&text),
             ToWorker::Certify(input) => tools.class.certify(input),
             ToWorker::Build(own, way) => building::build(&own, way),

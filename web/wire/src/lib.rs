@@ -22,7 +22,7 @@ pub use survey::Survey;
 use api::Timestamp;
 use authoring::file_import::github::Reply;
 use files::Read;
-use grading::{Answers, Report};
+use grading::{Decisions, OwnFile, Report};
 use lesson::format::bundle::Bundle;
 use lesson::work::{Student, TimedInput, WorkMetadata};
 use lesson::{Diagnostic, LabWord, Switch, Work};
@@ -305,15 +305,17 @@ pub enum Form {
     Report,
 }
 
-/// What is added to the class that is being graded.
+/// A change of the class that is being graded. Submissions are added, and the rest is replaced.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClassInput {
     /// The class so far is dropped first.
     pub is_new_class: bool,
     pub submissions: Vec<Read>,
     /// The teacher's own lessons and course.
-    pub own: Vec<Read>,
-    pub answers: Answers,
+    pub own: Vec<OwnFile>,
+    pub decisions: Decisions,
+    /// The code of a certificate that is to be verified.
+    pub certificate: Option<String>,
 }
 
 /// How far the works of a class are counted.
@@ -379,6 +381,7 @@ pub enum Export {
     Moodle(String),
     /// With today's date, as it is to be read.
     Certificates(String),
+    Decisions,
 }
 
 /// What the file of all works is for.

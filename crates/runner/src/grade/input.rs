@@ -2,13 +2,15 @@
 
 use super::Options;
 use crate::bounded::{self, MAX_ARCHIVE_MB, MAX_TEXT_MB};
-use crate::destination;
 use crate::teach::{parse_lesson, read};
 use crate::words::{self, Translation};
+use crate::{course_file, destination};
 use anyhow::{Context, Result, ensure};
-use grading::{Class, MoodleSheet, has_ending, is_visible, may_hold_work};
-use lesson::format::course;
+use grading::{Class, MoodleSheet, OwnFile, Role, has_ending, is_visible, may_hold_work};
+use lesson::Course;
+use lesson::format::course::{self, Route};
 use lesson::format::encoding::{FIRST_BYTES, is_binary};
+use lesson::format::path::from_link;
 use locale::say;
 use std::collections::BTreeSet;
 use std::fs;
@@ -18,16 +20,19 @@ use std::path::{Path, PathBuf};
 impl Options {
     pub(super) fn class(&self) -> Result<Class> {
         let mut class = Class::default();
-        let mut taken = BTreeSet::new();
+        let mut taken =
+            BTreeSet::from_iter(self.decide.file().and_then(|it| it.canonicalize().ok()));
         let mut is_new = |file: &Path| taken.insert(file.canonicalize().unwrap_or(file.to_owned()));
+        let mut own = Vec::new();
         for file in self.current.iter().filter(|file| is_new(file)) {
             let (name, text) = (file.display().to_string(), read(file)?);
-            ensure!(!parse_lesson(&name, &text)?.is_exam(), say!("enxame.grade.current-exam"));
-            class.add_current(&name, &text);
+            parse_lesson(&name, &text)?;
+            own.push(OwnFile { role: Role::Current, ..OwnFile::new(&name, &text) });
         }
         for file in self.own_files()?.iter().filter(|file| is_new(file)) {
-            add_own(&mut class, file)?;
+            own.extend(with_translations(file)?);
         }
+        class.set_own_files(own);
         for file in submitted_files(&self.paths)?.iter().filter(|file| is_new(file)) {
             if self.is_earlier_output(file) {
                 continue;
@@ -37,11 +42,11 @@ impl Options {
         }
         let paths = format!("{:?}", self.paths);
         ensure!(!class.is_empty(), say!("enxame.error.no-work-files", paths));
-        self.answer.iter().for_each(|(code, choice)| class.answer(code, choice));
+        class.set_certificate(self.verify.clone());
         Ok(class)
     }
 
-    /// The lessons and the course in `--lessons`.
+    /// The lessons and the course in `--lessons`, and the lessons to which that course links.
     fn own_files(&self) -> Result<Vec<PathBuf>> {
         let usual = [PathBuf::from("lessons")];
         let given =
@@ -57,6 +62,13 @@ impl Options {
             inside.retain(|file| is_teaching_file(&file.to_string_lossy()));
             inside.sort();
             files.extend(inside);
+        }
+        for file in files.clone().iter().filter(|file| course_file::is_course(file)) {
+            let (course, _) = Course::read(course::FILE, &read(file)?, &|_| true);
+            let links = course.lessons().chain(course.routes.iter().flat_map(Route::files));
+            files.extend(
+                links.map(|it| file.with_file_name(from_link(it))).filter(|it| it.is_file()),
+            );
         }
         Ok(files)
     }
@@ -84,15 +96,18 @@ fn is_teaching_file(path: &str) -> bool {
 }
 
 /// Without one of these files, its students would get no grade or a wrong one.
-fn add_own(class: &mut Class, file: &Path) -> Result<()> {
+fn with_translations(file: &Path) -> Result<Vec<OwnFile>> {
     let name = file.display().to_string();
-    class.add_own(&name, Ok(read(file)?.as_bytes()));
+    let mut files = vec![OwnFile::new(&name, &read(file)?)];
     for words in words::files_of(file) {
         let translation = Translation::read(&words)?;
-        let whole = translation.whole_file().display().to_string();
-        class.add_translation(&whole, translation.translated().text, &name);
+        files.push(OwnFile {
+            path: translation.whole_file().display().to_string(),
+            text: Ok(translation.translated().text),
+            role: Role::Translation(name.clone()),
+        });
     }
-    Ok(())
+    Ok(files)
 }
 
 fn submitted_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
@@ -103,7 +118,7 @@ fn submitted_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
             continue;
         }
         let below = bounded::files_below(path).with_context(|| path.display().to_string())?;
-        files.extend(below.into_iter().filter(|file| is_visible(&file.to_string_lossy())));
+        files.extend(below);
     }
     files.sort();
     Ok(files)
@@ -112,6 +127,9 @@ fn submitted_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>> {
 /// A whole file, or only the first bytes of a picture or a video that lies beside the works.
 fn needed_bytes(path: &Path) -> io::Result<Vec<u8>> {
     let name = path.to_string_lossy();
+    if !is_visible(&name) {
+        return Ok(Vec::new());
+    }
     if !may_hold_work(&name) {
         let mut first = Vec::new();
         fs::File::open(path)?.take(FIRST_BYTES as u64).read_to_end(&mut first)?;

@@ -1,14 +1,15 @@
 //! `enxame grade`: has [`grading`] grade a class's files, and writes the result.
 
+mod decide;
 mod input;
+mod sheets;
 mod table;
 
-use crate::bounded::{self, MAX_TEXT_MB};
 use crate::clock;
-use crate::destination::{self, Destination, Replace};
+use crate::destination::{Destination, Replace};
 use anyhow::{Context, Result, bail, ensure};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use grading::{Decimal, Graded, Maximum, MoodleSheet, Report, Row, Task};
+use grading::{Class, Decimal, Decisions, Graded, Maximum, Report, Row, StudentRow, Task};
 use lesson::format::exam::plain_identity;
 use locale::say;
 use rayon::prelude::*;
@@ -19,6 +20,7 @@ use std::path::PathBuf;
 /// The options of `enxame grade`.
 #[derive(clap::Args, Debug)]
 #[command(about = say!("enxame.help.grade"), long_about = None)]
+#[command(group = clap::ArgGroup::new("of_lesson").args(["moodle", "student"]))]
 pub struct Options {
     #[arg(long, conflicts_with = "csv", help = say!("enxame.help.grade.json"))]
     json: bool,
@@ -41,16 +43,21 @@ pub struct Options {
     #[arg(long, conflicts_with_all = ["json", "csv", "certificates", "moodle", "student"])]
     #[arg(help = say!("enxame.help.grade.files"))]
     files: bool,
+    #[arg(long, conflicts_with_all = ["json", "csv", "certificates", "moodle", "student", "files"])]
+    #[arg(value_name = "CODE", help = say!("enxame.help.grade.verify"))]
+    verify: Option<String>,
     #[arg(long, help = say!("enxame.help.grade.lessons"))]
     lessons: Vec<PathBuf>,
-    #[arg(long, value_name = "CODE=CHOICE", value_parser = code_and_choice)]
-    #[arg(help = say!("enxame.help.grade.answer"))]
-    answer: Vec<(String, String)>,
+    #[arg(long, help = say!("enxame.help.grade.show-checks"))]
+    show_checks: bool,
+    #[command(flatten)]
+    decide: decide::Options,
     #[command(flatten)]
     to: Destination,
     #[arg(long, value_name = "LESSON.md", help = say!("enxame.help.grade.current"))]
     current: Vec<PathBuf>,
-    #[arg(long, value_name = "LESSON", requires = "moodle", help = say!("enxame.help.grade.only"))]
+    #[arg(long, value_name = "LESSON", requires = "of_lesson")]
+    #[arg(help = say!("enxame.help.grade.only"))]
     only: Option<String>,
     #[arg(required = true, help = say!("enxame.help.grade.paths"))]
     paths: Vec<PathBuf>,
@@ -61,54 +68,73 @@ fn decimal_sign() -> impl TypedValueParser<Value = Decimal> {
     PossibleValuesParser::new(["comma", "point"]).map(sign)
 }
 
-fn code_and_choice(answer: &str) -> Result<(String, String), String> {
-    let (code, choice) = answer.split_once('=').ok_or_else(|| say!("enxame.grade.bad-answer"))?;
-    Ok((code.to_owned(), choice.to_owned()))
-}
-
 impl Options {
     pub(crate) const fn writes_table(&self) -> bool {
         self.json || self.csv || self.moodle
     }
 
-    /// Whether no question is open and nothing was remarked.
+    /// Whether no question is open and nothing was remarked, or whether a certificate is true.
     pub(crate) fn run(&self, out: &mut impl Write) -> Result<bool> {
+        let mut decisions = self.decide.load()?;
         let mut class = self.class()?;
         self.to.check(Replace::Generated)?;
-        let built_in = |file: &str| course::text(file).map(str::to_owned);
-        // Works differ much in length, so each is a job of its own.
-        class.replay_by(&built_in, |all| {
-            all.into_par_iter().with_max_len(1).map(Task::run).collect()
-        });
-        let report = class.report(&built_in);
-        self.ask(&report)?;
-        let is_settled = report.open_questions().next().is_none();
-        let is_well = is_settled && report.rows.iter().all(|row| row.remarks.is_empty());
-        if let Some(maximum) = self.max {
-            return Ok(self.write_moodle(out, &report, maximum)? && is_well);
+        let mut report = self.grade(&mut class, &decisions);
+        let (who, lesson) = (self.student.as_deref(), self.only.as_deref());
+        if let Some(decision) = self.decide.new_decision(&report, who, lesson)? {
+            decisions.merge(decision);
+            report = self.grade(&mut class, &decisions);
         }
-        if self.certificates && !is_settled {
+        self.decide.save(decisions, &report)?;
+        if let Some(verification) = &report.verification {
+            let lessons = verification.lessons.iter().map(|lesson| format!("  {lesson}\n"));
+            let text = format!("{}\n{}", verification.sentence, String::from_iter(lessons));
+            self.to.deliver(out, &text, Replace::Generated)?;
+            return Ok(!verification.lessons.is_empty());
+        }
+        self.ask(&report)?;
+        if let Some(maximum) = self.max {
+            return Ok(self.write_moodle(out, &report, maximum)? && report.is_settled());
+        }
+        if self.certificates && !report.has_certificates() && report.withheld() > 0 {
             return Ok(false);
         }
         let mut text = Vec::new();
         self.print(&mut text, &report)?;
         self.to.deliver(out, &String::from_utf8(text)?, Replace::Generated)?;
-        Ok(is_well)
+        Ok(report.is_settled())
+    }
+
+    fn grade(&self, class: &mut Class, decisions: &Decisions) -> Report {
+        class.set_decisions(decisions.clone());
+        self.decide.answer.iter().for_each(|(code, choice)| class.answer(code, choice));
+        let built_in = |file: &str| course::text(file).map(str::to_owned);
+        // Works differ much in length, so each is a job of its own.
+        class.replay_by(&built_in, |all| {
+            all.into_par_iter().with_max_len(1).map(Task::run).collect()
+        });
+        class.report(&built_in)
     }
 
     /// Standard error takes the questions, because standard output may be a sheet.
     fn ask(&self, report: &Report) -> Result<()> {
-        let mut told = io::stderr();
-        for (code, choice) in &self.answer {
-            let mut asked = report.questions.iter();
-            if !asked.any(|it| it.code == *code && it.answer.as_ref() == Some(choice)) {
-                writeln!(told, "{}", say!("enxame.grade.unused-answer", code, choice))?;
+        let mut messages = io::stderr();
+        for (code, choice) in &self.decide.answer {
+            if report.decisions.answers.get(code) != Some(choice) {
+                writeln!(messages, "{}", say!("enxame.grade.unused-answer", code, choice))?;
             }
         }
-        report.open_questions().try_for_each(|question| table::question(&mut told, question))?;
+        if let count @ 1.. = report.unused_decisions {
+            writeln!(messages, "{}", say!("enxame.grade.unused-decisions", count))?;
+        }
+        if self.writes_table() || self.certificates {
+            table::other_files(&mut messages, report)?;
+        }
+        for question in report.open_questions() {
+            table::question(&mut messages, question, self.show_checks)?;
+        }
         match report.open_questions().count() {
             0 => Ok(()),
-            count => Ok(writeln!(told, "{}\n", say!("enxame.grade.open-questions", count))?),
+            count => Ok(writeln!(messages, "{}\n", say!("enxame.grade.open-questions", count))?),
         }
     }
 
@@ -130,81 +156,81 @@ impl Options {
         }
         let Some(who) = &self.student else {
             table::grades(out, &report.lines())?;
+            table::other_files(out, report)?;
             return table::summary(out, report);
         };
-        let has = |text: &str| plain_identity(text).contains(&plain_identity(who));
-        let own = Vec::from_iter(report.rows.iter().filter(|row| has(&row.name) || has(&row.key)));
-        ensure!(!own.is_empty(), say!("enxame.grade.no-student", who));
-        own.into_iter().try_for_each(|row| table::trail(out, row))
-    }
-
-    /// The sheets of all lessons, or of the one that `--only` names.
-    fn moodle_sheets(&self, report: &Report, maximum: Maximum) -> Result<Vec<MoodleSheet>> {
-        let Some(name) = &self.only else { return Ok(report.moodle_sheets(maximum)) };
-        match report.lessons_called(name)[..] {
-            [place] => Ok(report.moodle_sheets_of(place, maximum)),
-            _ => {
-                let titles = Vec::from_iter(report.lessons.iter().map(|it| it.title.as_str()));
-                bail!(say!("enxame.grade.no-lesson", name, lessons = titles.join("; ")))
+        let only = self.only.as_deref().map(|name| lesson_called(report, name)).transpose()?;
+        for student in students_called(report, who)? {
+            let cells =
+                student.cells.iter().enumerate().filter(|it| only.is_none_or(|at| at == it.0));
+            let ungraded = student.ungraded.iter().filter(|_| only.is_none());
+            for place in cells.flat_map(|(_, cell)| &cell.attempts).chain(ungraded) {
+                table::trail(out, &report.rows[*place])?;
             }
         }
+        Ok(())
     }
 
-    /// Writes the first sheet for Moodle, and says whether it holds the whole class. The others go
-    /// beside the output file, or else to standard error.
+    /// Writes the sheets for Moodle, and says whether one holds the whole class.
     fn write_moodle(
         &self,
         out: &mut impl Write,
         report: &Report,
         maximum: Maximum,
     ) -> Result<bool> {
-        let mut told = io::stderr();
+        let mut messages = io::stderr();
         // These sheets have no place for a remark.
         for row in report.rows.iter().filter(|row| !row.remarks.is_empty()) {
-            writeln!(told, "{}: {}", row.file, row.remarks.join("; "))?;
+            writeln!(messages, "{}: {}", row.file, row.remarks.join("; "))?;
         }
-        let sheets = self.moodle_sheets(report, maximum)?;
-        let Some((first, further)) = sheets.split_first() else {
-            writeln!(told, "{}", say!("class.moodle.none"))?;
-            return Ok(false);
+        let only = self.only.as_deref().map(|name| lesson_called(report, name)).transpose()?;
+        let sheets = match only {
+            Some(place) => report.moodle_sheets_of(&[place], maximum),
+            None => report.moodle_sheets(maximum),
         };
-        if !further.is_empty() {
-            writeln!(told, "{}", say!("class.moodle.several", count = sheets.len()))?;
+        for line in report.moodle_advice(&sheets) {
+            writeln!(messages, "{line}")?;
         }
-        if let Some(file) = self.to.file() {
-            save_sheets(&sheets, &file.to_string_lossy(), self.to.force)?;
-            return Ok(further.is_empty());
+        let title = only.map(|place| report.lessons[place].title.as_str());
+        match self.to.file() {
+            Some(file) => sheets::save(&sheets, file, title, self.to.force)?,
+            None => sheets::print(out, &sheets)?,
         }
-        out.write_all(first.csv.as_bytes())?;
-        writeln!(told, "{}", first.advice())?;
-        for sheet in further {
-            let heading = say!("enxame.grade.further-sheet", advice = sheet.advice());
-            write!(told, "\n{heading}\n{}", sheet.csv.trim_start_matches('\u{feff}'))?;
-        }
-        Ok(further.is_empty())
+        Ok(sheets.len() == 1)
     }
 }
 
-/// Writes all sheets, or none if the teacher has typed IDs into one of the files.
-fn save_sheets(sheets: &[MoodleSheet], first: &str, force: bool) -> Result<()> {
-    let beside = sheets.iter().skip(1).map(|sheet| sheet.file_beside(first));
-    let files = Vec::from_iter(std::iter::once(first.to_owned()).chain(beside).map(PathBuf::from));
-    for file in &files {
-        let old = file.is_file().then(|| bounded::peek(file, MAX_TEXT_MB)).transpose()?;
-        let old = old.unwrap_or_default();
-        let is_filled_in = MoodleSheet::would_lose_keys(sheets, &String::from_utf8_lossy(&old));
-        let replace = if is_filled_in { Replace::Nothing } else { Replace::Generated };
-        destination::check(file, replace.unless_forced(force))?;
+/// The place of the one lesson with this title or id.
+fn lesson_called(report: &Report, name: &str) -> Result<usize> {
+    if let [place] = report.lessons_called(name)[..] {
+        return Ok(place);
     }
-    for (file, sheet) in files.iter().zip(sheets) {
-        destination::write(file, sheet.csv.as_bytes(), Replace::Anything)?;
-        writeln!(io::stderr(), "{}: {}", file.display(), sheet.advice())?;
+    let lessons = Vec::from_iter(report.lessons.iter().map(|it| it.title.as_str())).join("; ");
+    match name {
+        "" => bail!(say!("enxame.grade.which-lesson", lessons)),
+        _ => bail!(say!("enxame.grade.no-lesson", name, lessons)),
     }
-    Ok(())
+}
+
+/// The students with this very name or ID, or else with a part of theirs.
+fn students_called<'r>(report: &'r Report, who: &str) -> Result<Vec<&'r StudentRow>> {
+    let tests: [&dyn Fn(&str) -> bool; 3] = [
+        &|text| text.eq_ignore_ascii_case(who),
+        &|text| plain_identity(text) == plain_identity(who),
+        &|text| plain_identity(text).contains(&plain_identity(who)),
+    ];
+    let found = tests.map(|fits| {
+        let is_called = |it: &&StudentRow| fits(&it.name) || it.keys.iter().any(|key| fits(key));
+        Vec::from_iter(report.students.iter().filter(is_called))
+    });
+    let found = found.into_iter().find(|students| !students.is_empty()).unwrap_or_default();
+    ensure!(!found.is_empty(), say!("enxame.grade.no-student", who));
+    Ok(found)
 }
 
 fn as_json(row: &Row) -> Value {
     let graded = row.graded.as_ref().ok();
+    let decision = row.decision.as_ref().map(|it| json!({ "kind": it.kind, "reason": it.reason }));
     json!({
         "file": row.file,
         "name": row.name,
@@ -212,6 +238,9 @@ fn as_json(row: &Row) -> Value {
         "lesson": row.lesson,
         "edition": row.edition,
         "counts": row.counts,
+        "attempt": Some(&row.attempt).filter(|attempt| !attempt.is_empty()),
+        "grade": row.tenths().filter(|_| row.counts).map(|tenths| tenths as f64 / 10.0),
+        "decision": decision,
         "passed": graded.map(Graded::passed),
         "steps": graded.map(|graded| &graded.steps),
         "hints": graded.map(Graded::hints),
@@ -224,8 +253,8 @@ fn as_json(row: &Row) -> Value {
         "seconds": graded.map(|graded| graded.seconds),
         "remarks": row.remarks,
         "notes": row.notes,
-        "like": row.like().collect::<Vec<_>>(),
-        "error": row.graded.as_ref().err(),
+        "like": row.like,
+        "error": row.graded.as_ref().err().filter(|_| !row.counts),
         "build": row.build,
         "given_up_at": row.given_up_at(),
         "journal": row.journal(),

@@ -9,10 +9,13 @@ use std::io::Write;
 const MAX_NAME_COLUMN: usize = 48;
 
 /// A question, with the option that gives each answer.
-pub(super) fn question(out: &mut impl Write, question: &Question) -> Result<()> {
+pub(super) fn question(out: &mut impl Write, question: &Question, shows_code: bool) -> Result<()> {
     writeln!(out, "? {}", question.sentence)?;
     question.facts.iter().try_for_each(|fact| writeln!(out, "  {fact}"))?;
-    for change in &question.changes {
+    if !shows_code && !question.changes.is_empty() {
+        writeln!(out, "  {}", say!("enxame.grade.show-checks"))?;
+    }
+    for change in question.changes.iter().filter(|_| shows_code) {
         match change {
             Change::Heading(text) => writeln!(out, "  {text}")?,
             Change::Added(line) => writeln!(out, "    + {line}")?,
@@ -42,10 +45,16 @@ pub(super) fn grades(out: &mut impl Write, lines: &[Line<'_>]) -> Result<()> {
                 write!(out, "  {hints:>5}  {solutions:>8}  {wrong:>5}")?;
                 writeln!(out, "  {commands:>8}  {time:>7}  {title}")?;
             }
+            Err(_) if row.is_decision() => {
+                writeln!(out, "{name:width$}  {:>6}  {:>4}  {title}", "-", row.mark)?;
+            }
             Err(why) if row.is_withheld => {
                 writeln!(out, "{name:width$}  {:>6}  {title}: {why}", "?")?
             }
             Err(_) => writeln!(out, "{name:width$}  {:>6}  {file}", "-")?,
+        }
+        if let Some(decision) = &row.decision {
+            writeln!(out, "{:width$}    ✎ {}", "", decision.sentence)?;
         }
         remarks.iter().try_for_each(|line| writeln!(out, "{:width$}    ! {line}", ""))?;
         row.notes.iter().try_for_each(|line| writeln!(out, "{:width$}    · {line}", ""))?;
@@ -56,6 +65,14 @@ pub(super) fn grades(out: &mut impl Write, lines: &[Line<'_>]) -> Result<()> {
 /// One work with all that was done in it.
 pub(super) fn trail(out: &mut impl Write, row: &Row) -> Result<()> {
     grades(out, &[Line::of(row)])?;
+    let (attempt, file) = (&row.attempt, &row.file);
+    match (row.counts, row.is_left_out) {
+        _ if attempt.is_empty() => {}
+        (true, _) => writeln!(out, "  {}", say!("enxame.grade.attempt.counts", attempt, file))?,
+        (_, true) => writeln!(out, "  {}", say!("enxame.grade.attempt.left-out", attempt, file))?,
+        (false, false) => writeln!(out, "  {}", say!("enxame.grade.attempt", attempt, file))?,
+    }
+    let row = row.replayed();
     let Ok(Graded { trail, dates, .. }) = &row.graded else { return Ok(()) };
     if let Some(dates) = dates {
         let [begun, last] = [dates.0, dates.1].map(|it| it.day_and_time());
@@ -118,6 +135,11 @@ pub(super) fn summary(out: &mut impl Write, report: &Report) -> Result<()> {
     writeln!(out, "\n{}", say!("enxame.grade.legend"))?;
     writeln!(out, "{}", say!("enxame.grade.caveat"))?;
     Ok(())
+}
+
+pub(super) fn other_files(out: &mut impl Write, report: &Report) -> Result<()> {
+    report.remarks.iter().try_for_each(|remark| writeln!(out, "! {remark}"))?;
+    Ok(report.notes.iter().try_for_each(|note| writeln!(out, "· {note}"))?)
 }
 
 /// What became of each file.

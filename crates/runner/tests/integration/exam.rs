@@ -3,7 +3,7 @@
 
 use crate::common;
 use authoring::archive;
-use grading::{Choice, Class, Report, Row};
+use grading::{Choice, Class, OwnFile, Report, Row};
 use lesson::Lesson;
 use lesson::format::edition::for_students;
 use lesson::format::{draw, exam};
@@ -58,16 +58,22 @@ fn sits(text: &str, k: u64, minutes: u32) -> Work {
 
 fn graded(files: &[(&str, Vec<u8>)]) -> Report {
     let mut class = Class::default();
-    for (file, bytes) in files {
-        let add = if file.ends_with(".md") { Class::add_own } else { Class::add };
-        add(&mut class, file, Ok(bytes));
-    }
+    let (own, works): (Vec<_>, Vec<_>) = files.iter().partition(|(file, _)| file.ends_with(".md"));
+    let own = own.iter().map(|(file, bytes)| OwnFile::new(file, str::from_utf8(bytes).unwrap()));
+    class.set_own_files(own.collect());
+    works.iter().for_each(|(file, bytes)| class.add(file, Ok(bytes)));
     loop {
         let report = class.report(&|_| None);
         let Some(question) = report.open_questions().next() else { return report };
         // Only Aluno Um's file was handed in by a classmate. Other odd names are nicknames.
-        let folder = if question.sentence.contains("«Aluno Um»") { "copy" } else { "owner" };
-        let is_true = |choice: &&Choice| ["not-mine", "separate", folder].contains(&&*choice.value);
+        let folder = if question.sentence.contains("«Aluno Um»") { "copied" } else { "owner" };
+        // Three test accounts of the real download share one work. Elsewhere, Aluno has done it.
+        let author =
+            if question.sentence.contains("Aluno Seis") { "Fizeram" } else { "É de Aluno" };
+        let is_true = |choice: &&Choice| {
+            ["not-mine", "separate", folder].contains(&&*choice.value)
+                || choice.label.starts_with(author)
+        };
         class.answer(&question.code, &question.choices.iter().find(is_true).unwrap().value);
     }
 }
@@ -76,13 +82,19 @@ fn moodle_sheets(report: &Report) -> Vec<String> {
     report.moodle_sheets("10".parse().unwrap()).into_iter().map(|sheet| sheet.csv).collect()
 }
 
-/// The rows of works that are graded in a teacher's text, in the order of the works.
+/// The row that gives the grade of each work's student, in the order of the works.
 fn rows(text: &str, works: &[Work]) -> Vec<Row> {
     let names: Vec<String> = (0..works.len()).map(|k| format!("{k:02}.json")).collect();
     let files = names.iter().zip(works).map(|(name, work)| (&**name, work.to_text().into()));
-    let mut rows = graded(&files.chain([("prova.md", text.into())]).collect::<Vec<_>>()).rows;
-    rows.sort_by(|one, other| one.file.cmp(&other.file));
-    rows
+    let report = graded(&files.chain([("prova.md", text.into())]).collect::<Vec<_>>());
+    let lines = report.lines();
+    let row = |work: &Work| lines.iter().find(|it| Some(&it.row.name) == work.name.as_ref());
+    works.iter().map(|work| row(work).unwrap().row.clone()).collect()
+}
+
+fn assert_copied(row: &Row, source: &str) {
+    let decision = &row.decision.as_ref().unwrap().sentence;
+    assert!(row.mark == "0,0" && decision.ends_with(&format!("ao de {source}")), "{row:?}");
 }
 
 fn assert_named(row: &Row, mark: &str, words: &str) {
@@ -135,8 +147,9 @@ fn neither_the_edition_nor_a_work_holds_a_solution() {
             assert!(text.contains(secret) && !given.contains(secret), "{secret} in {given}");
         }
     }
-    let row = &graded(&[("a.json", begun.to_text().into())]).rows[0];
-    assert!(row.remarks[0].contains("junte às suas lições o .md da prova"), "{:?}", row.remarks);
+    let report = graded(&[("a.json", begun.to_text().into())]);
+    assert!(report.questions[0].sentence.starts_with("Falta o seu arquivo da prova"));
+    assert!(report.rows[0].graded.is_err());
 }
 
 #[test]
@@ -156,8 +169,8 @@ fn each_cheat_in_an_exam_is_named() {
     guessed.inputs[2].input = UserInput::Answer { id: "causa".into(), value: "memoria".into() };
     let works = [of(0), colleagues, idle, eased, sits(&text, 3, 57), undated, guessed];
     let rows = rows(&text, &works);
-    assert!(rows[0].remarks.is_empty() && rows[0].notes[0].contains("01.json"), "{:?}", rows[0]);
-    assert_named(&rows[1], "0,0", "sorteada para «Aluno 0»");
+    assert!(rows[0].remarks.is_empty() && rows[0].notes[0].ends_with("por Caio"), "{:?}", rows[0]);
+    assert_copied(&rows[1], "Aluno 0");
     assert_named(&rows[2], "0,0", "o arquivo diz 2 passos");
     assert!(rows[3].mark == "5,0" && rows[3].notes[0].contains("não é seu"), "{:?}", rows[3]);
     assert_named(&rows[4], "10,0", "até 7 min depois");
@@ -187,8 +200,8 @@ fn each_cheat_in_homework_is_named_and_no_honest_work() {
     let mut on_a_mac = of(4);
     on_a_mac.head.text = Some(text.replace('ç', "c\u{327}"));
     let rows = rows(&text, &[of(0), moved, of(1), retyped, shown, before_a_mend, on_a_mac]);
-    assert_named(&rows[1], "10,0", "mesmos instantes que 00.json");
-    assert_named(&rows[3], "10,0", "mesmo sorteio que 02.json");
+    assert_copied(&rows[1], "Aluno 0");
+    assert_copied(&rows[3], "Aluno 1");
     assert_named(&rows[4], "10,0", "abriu a solução em 2 de 2 passos");
     for honest in [&rows[2], &rows[5], &rows[6]] {
         assert_eq!((&*honest.mark, &honest.remarks[..]), ("10,0", &[][..]), "{}", honest.file);
@@ -214,9 +227,9 @@ fn a_platforms_archive_gives_a_row_a_student_and_a_column_a_lesson() {
         ("casa.md", homework.into()),
     ]);
     let expected = [
-        "\u{feff}ID number,Nome,\"Casa, parte 1 (0-10)\"\r\n2026002,Aluno 2,10.0\r\n",
         "\u{feff}ID number,Nome,Prova de teste (0-10)\r\n\
          2026001,Aluno 1,10.0\r\n2026002,Aluno 2,10.0\r\n",
+        "\u{feff}ID number,Nome,\"Casa, parte 1 (0-10)\"\r\n2026002,Aluno 2,10.0\r\n",
     ];
     assert_eq!(moodle_sheets(&report), expected);
     let row = report.rows.iter().find(|row| row.file == "turma.zip/a.json").unwrap();
@@ -239,17 +252,15 @@ fn a_real_download_gives_each_student_a_row_that_moodle_imports_or_the_teacher_f
     let both = "a4@escola.example,Aluno Quatro,10.0\r\nA6@escola.example,Aluno Seis,10.0";
     let expected = [
         sheet(by_email, drain, both),
-        sheet("ID number", drain, "002603,Aluno Três,10.0"),
         sheet(by_email, "Prova 1", "a1@escola.example,Aluno Um,10.0"),
+        sheet("ID number", drain, "002603,Aluno Três,10.0"),
         sheet("ID number", "Prova 1", ",Aluno Dois,0.0"),
     ];
     assert_eq!(moodle_sheets(&report), expected);
-    let row = |name: &str| report.rows.iter().find(|row| row.name == name).unwrap();
-    assert_named(row("Aluno Dois"), "0,0", "o nome no arquivo é «Aluno Um»");
-    assert_named(row("Aluno Dois"), "0,0", "mesmos instantes que class.zip/Aluno Um_6");
+    let row = |name: &str| report.rows.iter().find(|it| it.name == name && it.counts).unwrap();
+    assert_copied(row("Aluno Dois"), "Aluno Um");
     assert!(report.questions.iter().any(|it| it.sentence.contains("assinado por «=1+1»")));
-    let Row { remarks, notes, .. } = row("Aluno Um");
-    assert!(remarks.is_empty() && notes.concat().contains("Aluno Dois_4"), "{remarks:?} {notes:?}");
+    assert_eq!(row("Aluno Um").remarks, [""; 0]);
 }
 
 fn teachers_text(file: &str) -> String {

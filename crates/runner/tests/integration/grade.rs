@@ -3,7 +3,7 @@
 
 use crate::common;
 use authoring::skeleton;
-use grading::{Class, Task};
+use grading::{Class, OwnFile, Task};
 use lesson::work::{Head, Student, TimedInput, UserInput, Work};
 use serde_json::Value;
 use std::fs;
@@ -39,7 +39,8 @@ fn grade(name: &str, files: &[(&str, Vec<u8>)], flags: &[&str]) -> (i32, String)
     let (choices, flags): (Vec<&str>, Vec<&str>) = flags.iter().partition(|it| it.starts_with('='));
     let mut program = common::program();
     let mut ran = program.args(["grade", "."]).args(flags).current_dir(folder).output().unwrap();
-    if !choices.is_empty() {
+    // An answer may lead to a further question.
+    for _ in &choices {
         let told = String::from_utf8(ran.stderr).unwrap();
         let answers =
             told.split_whitespace().filter(|word| choices.iter().any(|it| word.ends_with(it)));
@@ -80,23 +81,23 @@ fn a_class_is_counted_in_the_teachers_text() {
         ("eva.json", ana.bytes().take(900).collect()),
         ("package.json", "{}".into()),
     ];
-    let (status, told) = grade("class", &files, &["=not-mine", "=file"]);
+    let (status, told) = grade("class", &files, &["=not-mine", "=file", "=everybody"]);
     assert_eq!(status, 1);
     for words in [
         "· feito em um texto que não é seu, e corrigido com o seu\ncaio ",
-        "mesmos instantes que ./davi.JSON",
+        "· mesmo trabalho de davi, aceito por você",
         "! arquivo cortado: peça-o de novo\n",
-        "! não é um trabalho do Enxame",
+        "! 2 arquivos não são trabalhos do Enxame e ficaram de fora: ./package.json; ",
         "Três: concluída por 1 de 4\n  conferida com lessons/aula.md\n  3 pararam em «",
         "2/2  Ana\n      0/2  Beto",
     ] {
         assert!(told.contains(words), "{words}\n{told}");
     }
-    let (_, csv) = grade("class", &files, &["--csv", "=not-mine", "=file"]);
+    let (_, csv) = grade("class", &files, &["--csv", "=not-mine", "=file", "=everybody"]);
     assert!(csv.starts_with("\u{feff}nome;lição;passou;de;"), "{csv}");
-    let line = "\r\nAna;Três;1;1;0;1;0;;./ana.json;\"10,0\";;2;2;\"=\"\"07\"\"\";0;0;;\r\n";
+    let line = "\r\nAna;Três;1;1;0;1;0;;./ana.json;\"10,0\";;2;2;\"=\"\"07\"\"\";0;0;;;\r\n";
     assert!(csv.contains(line), "{csv}");
-    assert_eq!(csv.lines().count(), 8, "{csv}");
+    assert_eq!(csv.lines().count(), 7, "{csv}");
 }
 
 #[test]
@@ -128,7 +129,7 @@ fn every_folder_of_moodles_archive_gets_a_row() {
     for words in ["só relatorio.docx", "arquivo cortado", "a pasta está vazia"] {
         assert!(told.contains(words), "{words}\n{told}");
     }
-    assert!(told.contains("rede.png") && !told.contains("tela.png"), "{told}");
+    assert!(told.contains("ficaram de fora: ./figuras/rede.png; "), "{told}");
 }
 
 fn teachers(file: &str) -> Vec<u8> {
@@ -148,7 +149,8 @@ fn two_versions_that_were_shared_by_link_give_one_column_and_two_certificates() 
     let sheet = "\u{feff}Email address,Nome,Aula 3 (0-10)\r\n\
         a2@escola.example,Aluno Dois,10.0\r\na1@escola.example,Aluno Um,10.0\r\n";
     assert_eq!(report.moodle_sheets("10".parse().unwrap())[0].csv, sheet);
-    assert!(report.rows.iter().all(|row| row.remarks.is_empty() && row.earns_certificate()));
+    assert!(report.rows.iter().all(|row| row.remarks.is_empty()));
+    assert_eq!(report.sheets_to_print("hoje").len(), 2);
     assert!(report.students.iter().all(|it| it.total.is_some_and(|(passed, all)| passed == all)));
 }
 
@@ -252,9 +254,11 @@ fn a_certificate_of_an_earlier_release_verifies_with_its_file() {
     for text in texts {
         let issued: Value = serde_json::from_str(&text).unwrap();
         let proof = course::corpus::restored(issued["proof"].as_str().unwrap()).unwrap();
-        let (_, sheet) = grade("issued", &[("a.json", proof.into())], &["--certificates"]);
+        let verify = ["--verify", issued["code"].as_str().unwrap().trim_start_matches("Código ")];
+        let (status, sheet) = grade("issued", &[("a.json", proof.into())], &verify);
+        assert_eq!(status, 0, "{sheet}");
         let lessons = issued["lessons"].as_array().unwrap();
-        for printed in lessons.iter().chain([&issued["name"], &issued["code"]]) {
+        for printed in lessons.iter().chain([&issued["name"]]) {
             assert!(sheet.contains(printed.as_str().unwrap()), "{printed} is not in:\n{sheet}");
         }
     }
@@ -277,7 +281,7 @@ fn an_endless_work_is_given_up() {
     let mut work = work("x.md", &skeleton("x", "X"), &["while true; do :; done"]);
     work.now = 600 * api::SECOND_US;
     let mut class = Class::default();
-    class.add_own("x.md", Ok(skeleton("x", "X").as_bytes()));
+    class.set_own_files(vec![OwnFile::new("x.md", &skeleton("x", "X"))]);
     class.add("a.json", Ok(work.to_text().as_bytes()));
     // The loop has a thousand events in each simulated second.
     assert!((0..10_000).any(|_| !class.step(&|_| None)));
@@ -290,7 +294,7 @@ fn the_pages_steps_give_the_grade_that_many_cores_give() {
         let mut class = Class::default();
         class.add("a.json", Ok(work("x.md", &skeleton("x", "X"), &[CREATE]).to_text().as_bytes()));
         class.add("b.json", Ok(b"{"));
-        class.add_own("x.md", Ok(skeleton("x", "X").as_bytes()));
+        class.set_own_files(vec![OwnFile::new("x.md", &skeleton("x", "X"))]);
         class
     };
     let report = class().report(&|_| None);

@@ -78,7 +78,10 @@ fn a_new_lesson_is_proven_played_and_graded() {
     let edited = text.replace("\"passed\":0", "\"passed\":1,\"name\":\"Beto\"");
     assert_ne!(text, edited);
     fs::write(folder.join("beto.json"), edited).unwrap();
-    let table = enxame(&folder, &["grade", "--csv", "--lessons=.", "."], "");
+    // Beto's file began as a copy of hers.
+    let asked = enxame(&folder, &["grade", "--lessons=.", "."], "").err;
+    let shared = asked.split_whitespace().find(|word| word.ends_with("=everybody")).unwrap();
+    let table = enxame(&folder, &["grade", "--csv", "--lessons=.", ".", "--answer", shared], "");
     assert_eq!(table.status, 1);
     let rows: Vec<&str> = table.out.lines().collect();
     assert!(rows[1].starts_with("ana;Três;1;1;1;"), "{}", table.out);

@@ -200,7 +200,7 @@ fn a_first_lesson_is_proven_in_each_language() {
 #[test]
 fn a_class_of_three_languages_has_one_sheet_in_the_teachers() {
     let (folder, file) = (folder("class"), "visita-guiada.md");
-    for language in Language::ALL {
+    for (student, language) in (0..).zip(Language::ALL) {
         let text = course::text(&language.file(file)).unwrap();
         let lesson = Lesson::parse(file, text).unwrap();
         let input = |action: Action| match action {
@@ -215,13 +215,13 @@ fn a_class_of_three_languages_has_one_sheet_in_the_teachers() {
         let inputs =
             lesson.steps[0].solutions[0].entries.iter().filter_map(|it| input(it.action.clone()));
         let act = |(k, input): (u64, _)| TimedInput {
-            at: k * 60_000_000,
+            at: k * 60_000_000 + student * 10_000,
             input,
             bindings: None,
             continues: false,
         };
         let inputs = (1..).zip(inputs).map(act);
-        let head = Head { seed: 3, text: Some(text.into()), ..Head::default() };
+        let head = Head { seed: 3 + student, text: Some(text.into()), ..Head::default() };
         let work =
             Work::new(file, head, inputs.collect(), 400_000_000, 0).signed(language.name(), 1);
         // A link holds no text.

@@ -1,8 +1,8 @@
 //! Takes the files of a class's ZIP, and inflates no more of them than a grade needs.
 
 use super::inputs::Inputs;
-use super::{has_ending, is_visible, may_hold_work};
-use authoring::archive::{self, Entry, MAX_EACH, Room, is_system_file};
+use super::submission_path::{has_ending, is_generated, is_visible, may_hold_work};
+use authoring::archive::{self, Entry, MAX_EACH, Room};
 use authoring::skipped_file::Reason;
 use lesson::format::encoding::is_binary;
 use locale::say;
@@ -16,19 +16,20 @@ impl Inputs {
         if archives == MAX_NESTED {
             return self.refuse(file, Reason::Nested.advice_for_zip());
         }
-        let mut entries = match archive::entries(bytes) {
+        let entries = match archive::entries(bytes) {
             Ok(entries) => entries,
             Err(why) => return self.refuse(file, why),
         };
-        entries.retain(|entry| is_visible(&entry.path) && !is_system_file(&entry.path));
-        if entries.is_empty() {
+        if !entries.iter().any(|entry| is_visible(&entry.path)) {
             return self.refuse(file, say!("class.file.empty-zip"));
         }
         self.note_archive(file);
-        let mut room = Room::of(bytes);
+        if archives == 0 {
+            self.room.admit(bytes);
+        }
         for entry in entries {
             let path = format!("{file}/{}", entry.path);
-            match needed_bytes(&entry, &mut room) {
+            match needed_bytes(&entry, &path, &mut self.room) {
                 Ok(bytes) => self.add_within(archives + 1, &path, Ok(&bytes)),
                 Err(reason) if may_hide_work(&path, reason) => {
                     self.refuse(&path, reason.advice_for_zip());
@@ -40,7 +41,10 @@ impl Inputs {
 }
 
 /// A text or an archive whole, and of any other file the first bytes, which show that it is none.
-fn needed_bytes(entry: &Entry<'_>, room: &mut Room) -> Result<Vec<u8>, Reason> {
+fn needed_bytes(entry: &Entry<'_>, path: &str, room: &mut Room) -> Result<Vec<u8>, Reason> {
+    if !is_visible(path) || is_generated(path) {
+        return Ok(Vec::new());
+    }
     if has_ending(&entry.path, "zip") {
         // A video beside the work makes a student's archive large, so only its growth is limited.
         return entry.read(MAX_EACH + entry.packed_size(), room);

@@ -1,11 +1,14 @@
-//! Finds works that derive from one another. Files cannot show who typed, so such works are only
-//! reported to the teacher.
+//! Finds works that derive from one another. Files cannot show who typed, so only the teacher can
+//! say whose such a work is.
 
-use super::Row;
+use super::keys::KeyKind;
 use super::names::Name;
+use super::people::connected;
+use super::text::Text;
 use lesson::format::exam::seed_of;
-use lesson::work::{TimedInput, Work, in_lines};
-use serde::{Deserialize, Serialize};
+use lesson::work::{Student, TimedInput, UserInput, Work, in_lines};
+use std::collections::BTreeMap;
+use terminal::WorkbenchInput;
 
 /// Fewer commands than this may come at the same instants by themselves.
 const FEW: usize = 3;
@@ -13,87 +16,64 @@ const FEW: usize = 3;
 /// Instants that lie closer than this are the same: nobody types twice so exactly.
 const NEAR_US: u64 = 1000;
 
-/// How a work stands to somebody else's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Likeness {
-    /// They have the same commands at the same instants.
-    Log,
-    /// They have the same draw, which the page gives to nobody twice.
-    Draw,
-    /// The other one is like this one, and says that it was first this learner's.
-    Source,
-    /// Two people have given the same e-mail or number.
-    Key,
-    /// One student seems to have handed in the same file twice. A classmate may have renamed it.
-    File,
-}
-
 /// A work with what the comparison needs of it.
-struct Compared<'c> {
-    work: &'c Work,
-    row: &'c Row,
+pub(crate) struct Compared<'c> {
+    /// Its place among the submissions, and its student's among the people.
+    pub(crate) place: usize,
+    pub(crate) person: usize,
+    pub(crate) work: &'c Work,
+    pub(crate) text: &'c Text,
     /// The inputs that ran something.
     log: Vec<TimedInput>,
 }
 
 impl<'c> Compared<'c> {
-    fn new(work: &'c Work, row: &'c Row) -> Self {
+    pub(crate) fn new(place: usize, person: usize, work: &'c Work, text: &'c Text) -> Self {
         let log = in_lines(&work.inputs).into_iter().filter(|act| act.input.runs()).collect();
-        Self { work, row, log }
+        Self { place, person, work, text, log }
     }
 
-    fn like_among(&self, all: &[Self]) -> Vec<(Likeness, String)> {
-        let mut like = Vec::new();
-        for other in all.iter().filter(|other| other.row.person != self.row.person) {
-            let Row { key, file, .. } = other.row;
-            if !key.is_empty() && key.eq_ignore_ascii_case(&self.row.key) {
-                like.push((Likeness::Key, file.clone()));
-            }
-            if *file != self.row.file {
-                like.extend(self.likeness(other).map(|likeness| (likeness, file.clone())));
-            }
-        }
-        like
-    }
-
-    fn likeness(&self, other: &Self) -> Option<Likeness> {
-        let likeness = if self.has_log_of(other) {
-            Likeness::Log
-        } else if self.has_draw_of(other) {
-            Likeness::Draw
-        } else {
-            return None;
-        };
-        Some(if self.is_source_of(other) { Likeness::Source } else { likeness })
+    fn is_like(&self, other: &Self) -> bool {
+        self.person != other.person && (self.has_log_of(other) || self.has_draw_of(other))
     }
 
     fn has_log_of(&self, other: &Self) -> bool {
-        // Piped lines come at the same instants for everybody, and a copy keeps its draw.
-        let has_draws = self.row.graded.as_ref().is_ok_and(|graded| !graded.trail.drawn.is_empty());
-        let may_be_copy = !has_draws || self.work.head.seed == other.work.head.seed;
-        may_be_copy && is_same_log(&self.log, &other.log)
+        // Piped lines come at the same instants for everybody. A copy keeps its draw and its date.
+        let has_draws = self.text.has_draws || other.text.has_draws;
+        let has_own_draw = has_draws && self.work.head.seed != other.work.head.seed;
+        let dates = self.work.record.begun.zip(other.work.record.begun);
+        let has_own_date = dates.is_some_and(|(own, theirs)| own != theirs);
+        let is_own = has_own_draw || has_own_date && self.may_be_piped() && other.may_be_piped();
+        !is_own && is_same_log(&self.log, &other.log)
+    }
+
+    /// Whether no command was typed key by key.
+    fn may_be_piped(&self) -> bool {
+        let is_whole = |act: &TimedInput| {
+            act.input.terminal().is_none()
+                || matches!(act.input, UserInput::Workbench(WorkbenchInput::Line { .. }))
+        };
+        self.log.iter().all(is_whole)
     }
 
     fn has_draw_of(&self, other: &Self) -> bool {
-        let Some(lesson) = self.row.column.as_ref().filter(|it| !it.id.is_empty()) else {
-            return false;
-        };
-        if self.row.column != other.row.column || self.work.head.seed != other.work.head.seed {
+        let is_exam = self.text.is_exam();
+        if self.work.head.seed != other.work.head.seed || is_exam != other.text.is_exam() {
             return false;
         }
-        if !lesson.is_exam && !self.has_timing_of(other) {
+        if !is_exam && !self.has_timing_of(other) {
             return false;
         }
-        // Honest students share a seed in a lesson with `seed:`, and in an exam if they are
-        // namesakes. Only the date tells their works from copies.
-        let may_share =
-            !self.row.differs || [self, other].iter().all(|it| it.is_drawn_by_name(&lesson.id));
+        // Honest students share a seed in a lesson with `seed:`, and in an exam if their names or
+        // IDs are alike. Only the date tells their works from copies.
+        let may_share = self.text.has_fixed_seed && !self.text.has_draws
+            || [self, other].iter().all(|it| is_drawn_for_signer(it.work, &it.text.id));
         let begun = self.work.record.begun;
         !may_share || begun.is_some() && begun == other.work.record.begun
     }
 
-    /// A teacher's link to her lab gives the whole class her seed, and perhaps her date. A copy
-    /// also keeps the instant of its first command, or the pauses between all of them.
+    /// A teacher's link to a lab gives the whole class its seed, and perhaps its date. A copy also
+    /// keeps the instant of its first command, or the pauses between all of them.
     fn has_timing_of(&self, other: &Self) -> bool {
         let first = first_command_at(self.work);
         let has_first = first.is_some() && first == first_command_at(other.work);
@@ -104,18 +84,20 @@ impl<'c> Compared<'c> {
     fn pauses(&self) -> impl Iterator<Item = u64> {
         self.log.windows(2).map(|pair| pair[1].at - pair[0].at)
     }
+}
 
-    fn is_drawn_by_name(&self, lesson: &str) -> bool {
-        self.work.head.seed == seed_of(lesson, &self.row.signed_as)
-    }
-
-    /// Whether both works say that they were first signed by the learner of this one.
-    fn is_source_of(&self, other: &Self) -> bool {
-        let learner = Name::new(&self.row.name);
-        let beginner = Name::new(&other.row.begun_by);
-        learner.resembles(&Name::new(&self.row.begun_by))
-            && beginner.closeness(&learner) > beginner.closeness(&Name::new(&other.row.name))
-    }
+/// Whether an exam has the seed of the student who signed it. They may have begun it with a shorter
+/// name, or with another kind of ID.
+pub(crate) fn is_drawn_for_signer(work: &Work, exam_id: &str) -> bool {
+    let beginner = work.record.student.as_ref().filter(|first| {
+        let signed = Name::new(work.name.as_deref().unwrap_or_default());
+        let kind = work.key.as_deref().and_then(KeyKind::of);
+        Name::new(&first.name).resembles(&signed)
+            && (kind.is_none() || kind != KeyKind::of(&first.key))
+    });
+    let signed = [work.key.as_deref(), Some(work.name.as_deref().unwrap_or_default())];
+    let mut identities = signed.into_iter().chain([beginner.map(Student::identity)]).flatten();
+    identities.any(|identity| seed_of(exam_id, identity) == work.head.seed)
 }
 
 /// The instant of a work's first command, which a copy keeps.
@@ -123,12 +105,17 @@ pub(crate) fn first_command_at(work: &Work) -> Option<u64> {
     work.inputs.iter().find(|act| act.input.runs()).map(|act| act.at)
 }
 
-/// For each work, the files of other students whose work is like it.
-pub(crate) fn find<'c>(
-    works: impl Iterator<Item = (&'c Work, &'c Row)>,
-) -> Vec<Vec<(Likeness, String)>> {
-    let all = Vec::from_iter(works.map(|(work, row)| Compared::new(work, row)));
-    all.iter().map(|work| work.like_among(&all)).collect()
+/// The groups of works in one lesson that are alike, directly or through others. Each has works of
+/// several students.
+pub(crate) fn groups<'c>(works: impl Iterator<Item = Compared<'c>>) -> Vec<Vec<Compared<'c>>> {
+    let mut lessons: BTreeMap<[&str; 2], Vec<Compared<'c>>> = BTreeMap::new();
+    for work in works {
+        // Two exams with one id give a student the same seed.
+        let title = if work.text.is_exam() { &work.text.title } else { "" };
+        lessons.entry([&work.text.id, title]).or_default().push(work);
+    }
+    let groups = lessons.into_values().flat_map(|works| connected(works, Compared::is_like));
+    groups.filter(|group| group.len() > 1).collect()
 }
 
 /// Whether at least half of the shorter log stands in the other one too. So a copy stays one when
@@ -146,8 +133,6 @@ fn is_same_log(one: &[TimedInput], other: &[TimedInput]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::work::UserInput;
-    use terminal::WorkbenchInput;
 
     fn log(instants: &[u64]) -> Vec<TimedInput> {
         let typed = |at: &u64| {

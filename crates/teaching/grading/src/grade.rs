@@ -53,25 +53,12 @@ pub enum Remark {
     /// The terminals end with another text than the file says: another version of the program, or
     /// a changed file.
     OtherEnd,
-    /// The exam was drawn for somebody else: the steps passed in that draw.
-    OtherDraw(usize),
     /// So many steps were passed after the time limit, the last of them so many minutes after it.
     Late(usize, i64),
     /// The lesson has a time limit, and the work lacks its dates.
     NoDates,
     /// The teacher's text is an exam, and the work's is not, so its learner had the coach's help.
     NoExam,
-}
-
-impl Remark {
-    /// Whether it compares a replay with what the learner saw. Only the text in which the work was
-    /// done can tell that, while the teacher's text decides all else.
-    pub(crate) const fn is_about_replay(&self) -> bool {
-        match self {
-            Self::Claimed(_) | Self::OtherEnd => true,
-            Self::OtherDraw(_) | Self::Late(..) | Self::NoDates | Self::NoExam => false,
-        }
-    }
 }
 
 impl Graded {
@@ -156,13 +143,12 @@ impl Graded {
         if has_other_end(work, played, end) {
             graded.remarks.push(Remark::OtherEnd);
         }
-        let late = played.player.lesson().limit.and_then(|limit| graded.late(work, limit));
-        graded.remarks.extend(late);
         graded
     }
 
-    fn late(&self, work: &Work, limit: u32) -> Option<Remark> {
-        let Some(begun) = work.record.begun else {
+    /// The remark on a work whose time ran from `begun`.
+    pub(crate) fn late(&self, work: &Work, begun: Option<Date>, limit: u32) -> Option<Remark> {
+        let Some(begun) = begun.filter(|_| work.record.begun.is_some()) else {
             return (self.passed() > 0).then_some(Remark::NoDates);
         };
         let passed = self.steps.iter().filter(|step| step.passed);

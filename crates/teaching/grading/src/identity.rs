@@ -1,7 +1,7 @@
 //! Whether two forms were filled in by one student. The page asks this before it joins their works.
 
 use super::keys::KeyKind;
-use super::names::exact;
+use super::names::{Name, exact};
 use lesson::work::Student;
 
 /// An ID alone does not show that beside two names, since a form offers the last student's ID.
@@ -15,4 +15,11 @@ pub fn is_same_student(one: &Student, other: &Student) -> bool {
     }
     exact(&one.key) == exact(&other.key)
         && (has_name || one.name.is_empty() || other.name.is_empty())
+}
+
+/// Whether one form may be a correction of the other: a fuller name, or the same ID.
+#[must_use]
+pub fn may_be_same_student(one: &Student, other: &Student) -> bool {
+    Name::new(&one.name).resembles(&Name::new(&other.name))
+        || !one.key.is_empty() && exact(&one.key) == exact(&other.key)
 }

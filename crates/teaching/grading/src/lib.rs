@@ -1,13 +1,18 @@
-//! A class's files become a [`Report`]. The caller reads the files and drives the replays, so the
-//! page can answer between two of their events.
+//! A [`Report`] is a function of the teacher's files, the students' files and the teacher's
+//! [`Decisions`]. The caller reads the files and drives the replays, so the page can answer between
+//! two of their events.
 //!
 //! Texts and students are compared exactly. Where that leaves a doubt, the teacher gets a
 //! [`Question`], and the grades that it could change wait for the answer.
 
 mod activity;
 mod archives;
+mod authorship;
+mod cell;
 mod certificate;
+mod certificate_code;
 mod copied_work;
+mod decisions;
 mod difficult_steps;
 mod former_edition;
 pub(crate) mod grade;
@@ -19,8 +24,10 @@ mod keys;
 mod limit;
 mod moodle;
 mod names;
+mod own_files;
 mod owners;
 mod people;
+mod pile;
 mod questions;
 mod remarks;
 mod replay;
@@ -32,18 +39,23 @@ mod sources;
 mod spreadsheet;
 mod submission_path;
 mod text;
+mod text_changes;
+mod text_questions;
 mod text_versions;
 
 pub use activity::{Trail, TrailLine, TrailStep};
+pub use certificate_code::Verification;
+pub use decisions::{Anchor, Decision, Decisions, Ruling};
 pub use difficult_steps::DifficultStep;
 pub use grade::{Graded, Remark, StepGrade};
-pub use identity::is_same_student;
+pub use identity::{is_same_student, may_be_same_student};
 pub use inputs::is_work;
 pub use moodle::{Maximum, MoodleSheet};
+pub use own_files::{HandOut, OwnFile, Role};
 pub use questions::{Answers, Change, Choice, Question};
 pub use replay_cache::{Replayed, Task};
 pub use report::{Cell, Column, InputFile, Report, Sheet, StudentRow};
-pub use row::Row;
+pub use row::{Decided, DecisionKind, Row};
 pub use sources::Edition;
 pub use spreadsheet::{Decimal, Line};
 pub use submission_path::{has_ending, is_visible, may_hold_work};
@@ -51,19 +63,26 @@ pub use submission_path::{has_ending, is_visible, may_hold_work};
 use authoring::name_collision::Course;
 use inputs::Inputs;
 use locale::Language;
+use own_files::OwnFiles;
 use replay_cache::{Job, Results, Running};
 use resolved::Resolved;
-use text::{Origin, Text};
 
-/// A class that is being graded. It keeps its replays when files or answers are added.
+/// All that a report depends on.
+#[derive(Debug, Default)]
+struct Given {
+    own: OwnFiles,
+    inputs: Inputs,
+    decisions: Decisions,
+    /// The code of a certificate that is to be verified.
+    certificate: Option<String>,
+}
+
+/// A class that is being graded. Only its replays outlast a change.
 #[derive(Debug, Default)]
 pub struct Class {
-    inputs: Inputs,
-    answers: Answers,
-    /// The files that the teacher has named as current versions.
-    current: Vec<String>,
+    given: Given,
     /// None after a change.
-    settled: Option<Resolved>,
+    resolved: Option<Resolved>,
     results: Results,
     /// The replays that are still to be made. The last one comes next.
     queue: Vec<Job>,
@@ -74,44 +93,40 @@ impl Class {
     /// Takes a file among the submissions, or an archive of such files. A lesson among them grades
     /// only once the teacher has confirmed it.
     pub fn add(&mut self, file: &str, bytes: Result<&[u8], &str>) {
-        self.change().add_within(0, file, bytes);
+        self.change().inputs.add_within(0, file, bytes);
     }
 
-    /// Takes one of the teacher's own lessons, or the file of the course.
-    pub fn add_own(&mut self, file: &str, bytes: Result<&[u8], &str>) {
-        self.change().add_own(file, bytes);
+    /// Replaces the teacher's lessons and course. Later files are the newer ones.
+    pub fn set_own_files(&mut self, files: Vec<OwnFile>) {
+        self.change().own = OwnFiles::of(files);
     }
 
-    /// Like [`Self::add_own`], for the version that counts wherever it is better than a work's own.
-    pub fn add_current(&mut self, file: &str, text: &str) {
-        self.add_own(file, Ok(text.as_bytes()));
-        self.current.push(report::plain(file));
+    /// Replaces the teacher's decisions. Those that fit nothing in this class change nothing.
+    pub fn set_decisions(&mut self, decisions: Decisions) {
+        self.change().decisions = decisions;
     }
 
-    /// Takes a translation of the teacher's lesson in the file `original`.
-    pub fn add_translation(&mut self, file: &str, text: String, original: &str) {
-        let mut text = Text::new(file, text, Origin::Teacher);
-        text.original = Some(submission_path::base(original).to_owned());
-        self.change().add_text(text);
-    }
-
-    /// Answers a [`Question`]. An answer that fits no question changes nothing.
+    /// Answers a [`Question`].
     pub fn answer(&mut self, code: &str, choice: &str) {
-        self.change();
-        self.answers.insert(code.to_owned(), choice.to_owned());
+        self.change().decisions.answers.insert(code.to_owned(), choice.to_owned());
     }
 
-    fn change(&mut self) -> &mut Inputs {
-        (self.settled, self.running) = (None, None);
+    /// Has the report verify the code of a certificate.
+    pub fn set_certificate(&mut self, code: Option<String>) {
+        self.change().certificate = code;
+    }
+
+    fn change(&mut self) -> &mut Given {
+        (self.resolved, self.running) = (None, None);
         self.queue.clear();
-        &mut self.inputs
+        &mut self.given
     }
 
     /// The built-in files that grading asks for: that of each work, and ours with the id of any
     /// work's text. Each comes in its own language and in the reader's.
     pub fn lessons(&self) -> impl Iterator<Item = String> + use<> {
         let mut files = std::collections::BTreeSet::new();
-        for work in self.inputs.submissions.iter().filter_map(|it| it.work.as_ref().ok()) {
+        for work in self.given.inputs.submissions.iter().filter_map(|it| it.work.as_ref().ok()) {
             files.insert(work.file_in_its_language());
             files.extend(work.head.text.as_deref().and_then(sources::our_file));
         }
@@ -131,19 +146,19 @@ impl Class {
     /// Whether nobody has handed in anything.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        !self.inputs.has_submissions()
+        !self.given.inputs.has_submissions()
     }
 
     fn missing_jobs(&mut self, course: Course<'_>) -> Vec<Job> {
-        let settled = self.settled.get_or_insert_with(|| {
-            self.inputs.refuse_folders_without_work();
-            Resolved::new(&self.inputs, &self.answers, &self.current, course)
+        let resolved = self.resolved.get_or_insert_with(|| {
+            self.given.inputs.refuse_folders_without_work();
+            Resolved::new(&self.given, course)
         });
-        settled.missing_jobs(&self.inputs, &self.results)
+        resolved.missing_jobs(&self.given, &self.results)
     }
 
     fn work_of(&self, job: &Job) -> lesson::Work {
-        self.inputs.submissions[job.place].work.clone().unwrap_or_default()
+        self.given.inputs.submissions[job.place].work.clone().unwrap_or_default()
     }
 
     /// Plays one event of one lab, and says whether there is more to play.
@@ -182,7 +197,7 @@ impl Class {
     /// Makes the replays that are still missing, and grades the class.
     pub fn report(&mut self, course: Course<'_>) -> Report {
         while self.step(course) {}
-        let report = |settled: &Resolved| settled.report(&self.inputs, &self.results, course);
-        self.settled.as_ref().map(report).unwrap_or_default()
+        let report = |resolved: &Resolved| resolved.report(&self.given, &self.results, course);
+        self.resolved.as_ref().map(report).unwrap_or_default()
     }
 }

@@ -9,8 +9,7 @@ use super::keys::KeyKind;
 use super::spreadsheet::cell;
 use super::{Report, Row, StudentRow};
 use authoring::draft::write;
-use locale::{say, text};
-use std::cmp::Reverse;
+use locale::{Language, say, text};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
@@ -56,8 +55,8 @@ impl fmt::Display for Maximum {
 pub struct MoodleSheet {
     /// None if the teacher must fill in the keys.
     kind: Option<KeyKind>,
-    /// The number and the title of its only lesson, if the class's lessons are split.
-    lesson: Option<(usize, String)>,
+    /// The title of its only lesson, if some students with its kind of key have no grade in that.
+    lesson: Option<String>,
     /// The names of its students.
     pub students: Vec<String>,
     /// A row a student and a column a lesson, with commas and decimal points. It begins with a
@@ -66,19 +65,50 @@ pub struct MoodleSheet {
 }
 
 impl MoodleSheet {
-    /// The name of its file, when that of the class's first sheet is `first`.
+    /// The names of the files for some sheets. A single one takes `name` itself. Among several,
+    /// a name follows from the sheet's kind of key and its lesson, whoever else is in the class.
     #[must_use]
-    pub fn file_beside(&self, first: &str) -> String {
-        let mut stem = first.strip_suffix(".csv").unwrap_or(first).to_owned();
-        if let Some((number, title)) = &self.lesson {
-            stem += &format!("-{number}-{}", write::id(title));
+    pub fn file_names(sheets: &[Self], name: &str) -> Vec<String> {
+        if sheets.len() == 1 {
+            return vec![name.to_owned()];
         }
-        match self.kind {
-            Some(KeyKind::Email) => say!("class.moodle.file.email", stem),
-            Some(KeyKind::Number) => say!("class.moodle.file.number", stem),
-            Some(KeyKind::Username) => say!("class.moodle.file.username", stem),
-            None => say!("class.moodle.file.to-fill", stem),
+        let mut names: Vec<String> = Vec::new();
+        for sheet in sheets {
+            let stem = stem(name, sheet.lesson.as_deref());
+            // Two titles may differ only in signs that a file's name does not have.
+            let stems = (2..).map(|number| format!("{stem}-{number}"));
+            let mut all = [stem.clone()]
+                .into_iter()
+                .chain(stems)
+                .map(|it| file_name(&it, sheet.kind, Language::reader()));
+            names.extend(all.find(|name| !names.contains(name)));
         }
+        names
+    }
+
+    /// Whether a file is a sheet that an export to `name` may have written, in any release and
+    /// language. With a `lesson`, only a sheet with that one's grades is.
+    #[must_use]
+    pub fn is_of_export(file: &str, csv: &str, name: &str, lesson: Option<&str>) -> bool {
+        let heading = csv.lines().next().unwrap_or_default().replace('"', "");
+        let has_lesson = lesson.is_none_or(|it| heading.contains(&(it.replace('"', "") + " (0-")));
+        if !Self::is_sheet(csv) || !has_lesson {
+            return false;
+        }
+        let kinds = KeyKind::ALL.map(Some).into_iter().chain([None]);
+        let endings =
+            kinds.flat_map(|kind| Language::ALL.iter().map(move |it| file_name("", kind, *it)));
+        let rest = file.strip_prefix(&stem(name, None)).unwrap_or_default();
+        let mut middles = endings.filter_map(|ending| rest.strip_suffix(&ending));
+        // Another class's export may be called `NAME-night.csv`, so a middle must name the sheet's
+        // lesson. Releases up to 1.4 put a number before that.
+        let columns = heading.splitn(3, [',', ';', '\t']).nth(2).unwrap_or_default();
+        let title = write::id(columns.rsplit_once(" (0-").unwrap_or_default().0);
+        let names_lesson = |middle: &str| {
+            let numbers = middle.replacen(&format!("-{title}"), "", 1);
+            numbers != middle && numbers.chars().all(|sign| sign == '-' || sign.is_ascii_digit())
+        };
+        file == name || middles.any(|middle| middle.is_empty() || names_lesson(middle))
     }
 
     /// A sentence that tells the teacher how to import it.
@@ -110,6 +140,20 @@ impl MoodleSheet {
     }
 }
 
+fn stem(name: &str, lesson: Option<&str>) -> String {
+    let stem = name.strip_suffix(".csv").unwrap_or(name);
+    lesson.map_or_else(|| stem.to_owned(), |title| format!("{stem}-{}", write::id(title)))
+}
+
+fn file_name(stem: &str, kind: Option<KeyKind>, language: Language) -> String {
+    match kind {
+        Some(KeyKind::Email) => say!(language => "class.moodle.file.email", stem),
+        Some(KeyKind::Number) => say!(language => "class.moodle.file.number", stem),
+        Some(KeyKind::Username) => say!(language => "class.moodle.file.username", stem),
+        None => say!(language => "class.moodle.file.to-fill", stem),
+    }
+}
+
 /// Moodle's own name for a field, which it shows when the columns are matched.
 const fn moodle_field(kind: KeyKind) -> &'static str {
     match kind {
@@ -126,28 +170,54 @@ fn keys_in(csv: &str) -> impl Iterator<Item = &str> {
 }
 
 impl Report {
-    /// The sheets of all lessons that wait for no answer. Lessons share a sheet only if each of its
-    /// students has a grade in all of them.
+    /// The sheets with every grade that is not withheld.
     #[must_use]
     pub fn moodle_sheets(&self, maximum: Maximum) -> Vec<MoodleSheet> {
-        let is_ready = |lesson: &usize| !self.graded_in(*lesson).is_empty();
-        let lessons = Vec::from_iter((0..self.lessons.len()).filter(is_ready));
-        if lessons.iter().all(|lesson| self.graded_in(*lesson) == self.graded_in(lessons[0])) {
-            return self.split_by_key(&lessons, maximum);
-        }
+        self.moodle_sheets_of(&Vec::from_iter(0..self.lessons.len()), maximum)
+    }
+
+    /// The same for the lessons at some places of [`Self::lessons`]. The students with one kind of
+    /// key share a sheet for all lessons in which each of them has a grade.
+    #[must_use]
+    pub fn moodle_sheets_of(&self, lessons: &[usize], maximum: Maximum) -> Vec<MoodleSheet> {
         let mut sheets = Vec::new();
-        for place in lessons {
-            let lesson = Some((place + 1, self.lessons[place].title.clone()));
-            let own = self.moodle_sheets_of(place, maximum).into_iter();
-            sheets.extend(own.map(|sheet| MoodleSheet { lesson: lesson.clone(), ..sheet }));
+        for kind in KeyKind::ALL.map(Some).into_iter().chain([None]) {
+            let has_grade =
+                |student: &&StudentRow, lesson: usize| self.tenths(student, lesson).is_some();
+            let mut students =
+                Vec::from_iter(self.students.iter().filter(|it| self.kind_of(it) == kind));
+            students.retain(|student| lessons.iter().any(|lesson| has_grade(student, *lesson)));
+            let (complete, partial): (Vec<usize>, Vec<usize>) = lessons
+                .iter()
+                .partition(|lesson| students.iter().all(|it| has_grade(it, **lesson)));
+            if !complete.is_empty() {
+                sheets.push(self.moodle_sheet(kind, &students, &complete, maximum));
+            }
+            for lesson in partial {
+                let graded =
+                    Vec::from_iter(students.iter().copied().filter(|it| has_grade(it, lesson)));
+                let title = Some(self.lessons[lesson].title.clone());
+                sheets.push(MoodleSheet {
+                    lesson: title,
+                    ..self.moodle_sheet(kind, &graded, &[lesson], maximum)
+                });
+            }
         }
+        sheets.retain(|sheet| !sheet.students.is_empty());
         sheets
     }
 
-    /// The sheets of the lesson at a place of [`Self::lessons`].
+    /// What the teacher should know of an export as a whole.
     #[must_use]
-    pub fn moodle_sheets_of(&self, place: usize, maximum: Maximum) -> Vec<MoodleSheet> {
-        self.split_by_key(&[place], maximum)
+    pub fn moodle_advice(&self, sheets: &[MoodleSheet]) -> Vec<String> {
+        let withheld = Some(self.withheld()).filter(|count| *count > 0);
+        let mut advice = Vec::from_iter(withheld.map(|count| say!("class.moodle.withheld", count)));
+        match sheets.len() {
+            0 => advice.push(say!("class.moodle.none")),
+            1 => {}
+            count => advice.push(say!("class.moodle.several", count)),
+        }
+        advice
     }
 
     /// The places of the lessons with this title, or else this id.
@@ -160,36 +230,12 @@ impl Report {
     }
 
     fn tenths(&self, student: &StudentRow, lesson: usize) -> Option<usize> {
-        self.shown(student.cells.get(lesson)?).and_then(Row::tenths)
+        self.shown(student.cells.get(lesson)?).filter(|row| row.counts).and_then(Row::tenths)
     }
 
-    /// The places of the students whose grade in a lesson may be exported.
-    fn graded_in(&self, lesson: usize) -> Vec<usize> {
-        let is_settled = self.lessons.get(lesson).is_some_and(|lesson| !lesson.is_open);
-        let has_grade =
-            |at: &usize| is_settled && self.tenths(&self.students[*at], lesson).is_some();
-        (0..self.students.len()).filter(has_grade).collect()
-    }
-
-    /// The sheet for the commonest kind of key comes first, and the one to fill in comes last.
-    fn split_by_key(&self, lessons: &[usize], maximum: Maximum) -> Vec<MoodleSheet> {
-        let mut left = lessons.first().map(|lesson| self.graded_in(*lesson)).unwrap_or_default();
-        let mut kinds = KeyKind::ALL;
-        kinds.sort_by_cached_key(|kind| Reverse(self.having(*kind, &left).len()));
-        let mut sheets = Vec::new();
-        for kind in kinds {
-            let students = self.having(kind, &left);
-            left.retain(|student| !students.contains(student));
-            sheets.push(self.moodle_sheet(Some(kind), &students, lessons, maximum));
-        }
-        sheets.push(self.moodle_sheet(None, &left, lessons, maximum));
-        sheets.retain(|sheet| !sheet.students.is_empty());
-        sheets
-    }
-
-    fn having(&self, kind: KeyKind, people: &[usize]) -> Vec<usize> {
-        let has_key = |person: &usize| self.sure_key(&self.students[*person], kind).is_some();
-        people.iter().copied().filter(has_key).collect()
+    /// The kind of key by which Moodle is to find a student. None if the teacher must fill one in.
+    fn kind_of(&self, student: &StudentRow) -> Option<KeyKind> {
+        KeyKind::ALL.into_iter().find(|kind| self.sure_key(student, *kind).is_some())
     }
 
     /// A person's only key of a kind, unless somebody else gave it too.
@@ -204,7 +250,7 @@ impl Report {
     fn moodle_sheet(
         &self,
         kind: Option<KeyKind>,
-        people: &[usize],
+        people: &[&StudentRow],
         lessons: &[usize],
         maximum: Maximum,
     ) -> MoodleSheet {
@@ -215,8 +261,7 @@ impl Report {
         );
         let csv = format!("\u{feff}{}\r\n", head.join(","));
         let mut sheet = MoodleSheet { kind, lesson: None, students: Vec::new(), csv };
-        for &place in people {
-            let person = &self.students[place];
+        for person in people {
             let (key, name) = match kind.and_then(|kind| self.sure_key(person, kind)) {
                 Some(key) => (key.to_owned(), person.name.clone()),
                 None => (person.keys.join(" "), self.unmistakable_name(person)),

@@ -10,7 +10,8 @@ use locale::say;
 use std::collections::BTreeSet;
 
 const OWNER: &str = "owner";
-const COPY: &str = "copy";
+const SHARED: &str = "shared";
+const COPIED: &str = "copied";
 const SIGNER: &str = "signer";
 const EACH: &str = "each";
 
@@ -22,10 +23,19 @@ pub(crate) enum Signature {
     Own,
     /// It is a nickname of the owner.
     Nickname,
-    /// It is a classmate's, so the ID in the work must not get this grade.
-    Classmates,
+    /// It is a classmate's, and the teacher lets the work count for both.
+    Shared,
+    /// It is a classmate's, and the work does not count for the owner.
+    Copied,
     /// It does not fit, and the teacher has not said why.
     Undecided,
+}
+
+impl Signature {
+    /// The ID in such a work must not get the owner's grade.
+    pub(crate) const fn is_classmates(self) -> bool {
+        matches!(self, Self::Shared | Self::Copied)
+    }
 }
 
 /// A work, or a file that holds none, with the signs of whose it is.
@@ -62,7 +72,7 @@ impl<'c> Entry<'c> {
     /// The ID in the work, unless it is a classmate's.
     pub(crate) fn key(&self) -> Option<&'c str> {
         let key = cut(self.work?.key.as_deref()?.trim(), MAX_NAME);
-        (!key.is_empty() && self.signature != Signature::Classmates).then_some(key)
+        (!key.is_empty() && !self.signature.is_classmates()).then_some(key)
     }
 
     /// None without a folder or without a name.
@@ -103,7 +113,8 @@ pub(crate) fn settle(entries: &mut Vec<Entry<'_>>, interview: &mut Interview<'_>
                     entry.folder = None;
                 }
                 Some(OWNER) => entry.signature = Signature::Nickname,
-                Some(_) => entry.signature = Signature::Classmates,
+                Some(SHARED) => entry.signature = Signature::Shared,
+                Some(_) => entry.signature = Signature::Copied,
                 None => entry.signature = Signature::Undecided,
             }
         }
@@ -141,7 +152,8 @@ fn about_folder(entry: &Entry<'_>) -> Question {
         facts: vec![entry.file.to_owned()],
         choices: vec![
             Choice::new(OWNER, &say!("class.ask.folder.owner", owner)),
-            Choice::new(COPY, &say!("class.ask.folder.copy", owner, name)),
+            Choice::new(COPIED, &say!("class.ask.folder.copied", owner, name)),
+            Choice::new(SHARED, &say!("class.ask.folder.shared", owner, name)),
             Choice::new(SIGNER, &say!("class.ask.folder.signer", name, owner)),
         ],
         lessons: entry.lesson.into_iter().map(str::to_owned).collect(),

@@ -3,11 +3,10 @@
 
 use super::names::exact;
 use super::owners::{self, Entry, Signature};
+use super::pile::{Pile, by_place};
 use super::questions::{Choice, GroupWording, Interview, Member, Question, digest};
 use super::report::{plain_label, plain_name};
-use crate::copied_work::first_command_at;
-use crate::submission_path::{self, name_in};
-use lesson::work::Work;
+use crate::submission_path::name_in;
 use locale::say;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,6 +24,14 @@ pub(crate) struct Person {
     pub(crate) keys: Vec<String>,
     /// The first of the person's files.
     pub(crate) file: String,
+    /// The name, with what tells it from a namesake's.
+    pub(crate) label: String,
+    /// Stands for the person in the code of a question. Next week's files leave it as it is.
+    pub(crate) code: String,
+    /// See [`crate::Anchor`].
+    pub(crate) signs: BTreeSet<String>,
+    /// Whether Moodle names the person.
+    pub(crate) has_folder: bool,
     /// An open question decides which works are this person's.
     pub(crate) is_undecided: bool,
 }
@@ -51,14 +58,28 @@ pub(crate) struct Roll {
 }
 
 impl Roll {
-    pub(crate) fn of(mut entries: Vec<Entry<'_>>, interview: &mut Interview<'_>) -> Self {
+    /// The teacher has said of each pair in `joined` that the entries at its places are one
+    /// student's.
+    pub(crate) fn of(
+        mut entries: Vec<Entry<'_>>,
+        joined: &[[usize; 2]],
+        interview: &mut Interview<'_>,
+    ) -> Self {
         owners::settle(&mut entries, interview);
         let (named, nameless): (Vec<_>, Vec<_>) =
             by_place(&entries).into_iter().partition(|pile| !pile.names.is_empty());
-        let certain = connected(named, Pile::is_surely).into_iter().map(Pile::merged).collect();
+        let mut certain =
+            Vec::from_iter(connected(named, Pile::is_surely).into_iter().map(Pile::merged));
+        mark_twins(&mut certain);
         let mut piles = settle_doubts(connected(certain, Pile::may_be), interview);
         hold_for_folders(&mut piles);
         place_nameless(&mut piles, nameless, interview);
+        for places in joined {
+            let has_one =
+                |pile: &mut Pile<'_>| pile.members.iter().any(|it| places.contains(&it.0));
+            let person = Pile::merged(piles.extract_if(.., has_one).collect());
+            piles.push(person);
+        }
         piles.sort_by_cached_key(|pile| (exact(&pile.name()), pile.identity()));
 
         let mut senders =
@@ -66,7 +87,7 @@ impl Roll {
                 name: plain_name(name_in(entry.file)),
                 ..Sender::default()
             }));
-        let people = Vec::from_iter(piles.iter().map(Pile::person));
+        let people = people(&piles);
         for (number, (pile, person)) in piles.iter().zip(&people).enumerate() {
             for (place, entry) in &pile.members {
                 let key = entry.key().or(person.keys.first().map(String::as_str));
@@ -83,173 +104,36 @@ impl Roll {
     }
 }
 
-/// The entries that are known to be one person's.
-#[derive(Default)]
-struct Pile<'e> {
-    /// Each entry with its place among all.
-    members: Vec<(usize, &'e Entry<'e>)>,
-    /// The [`exact`] forms of the person's names and IDs.
-    names: BTreeSet<String>,
-    keys: BTreeSet<String>,
-    folders: BTreeSet<&'e str>,
-    is_undecided: bool,
-}
-
-/// One pile for each student's folder, and for each signature in any other file.
-fn by_place<'e>(entries: &'e [Entry<'e>]) -> Vec<Pile<'e>> {
-    let mut piles: BTreeMap<_, Pile<'e>> = BTreeMap::new();
-    for (place, entry) in entries.iter().enumerate() {
-        let key = match entry.folder {
-            Some(folder) => (folder, None, None),
-            None if entry.work.is_some() => (entry.file, entry.typed_name(), entry.key()),
-            None => continue,
-        };
-        let pile = piles.entry(key).or_default();
-        let is_own = matches!(entry.signature, Signature::Own | Signature::Nickname);
-        pile.members.push((place, entry));
-        pile.names.extend(
-            entry.owner().into_iter().chain(entry.typed_name().filter(|_| is_own)).map(exact),
-        );
-        pile.keys.extend(entry.key().filter(|_| is_own).map(exact));
-        pile.folders.extend(entry.folder);
-        pile.is_undecided |= entry.signature == Signature::Undecided;
-    }
-    piles.into_values().collect()
-}
-
-impl<'e> Pile<'e> {
-    fn merged(piles: Vec<Self>) -> Self {
-        let mut all = Self::default();
-        for pile in piles {
-            all.members.extend(pile.members);
-            all.names.extend(pile.names);
-            all.keys.extend(pile.keys);
-            all.folders.extend(pile.folders);
-            all.is_undecided |= pile.is_undecided;
+fn people(piles: &[Pile<'_>]) -> Vec<Person> {
+    let all = Vec::from_iter(piles.iter().map(Pile::person));
+    let told_apart = |(person, pile): (&Person, &Pile<'_>)| {
+        let mut person = person.clone();
+        if all.iter().filter(|other| exact(&other.name) == exact(&person.name)).count() > 1 {
+            person.label = pile.label();
         }
-        all
-    }
-
-    fn entries(&self) -> impl Iterator<Item = &'e Entry<'e>> + Clone {
-        self.members.iter().map(|(_, entry)| *entry)
-    }
-
-    fn works(&self) -> impl Iterator<Item = &'e Work> + Clone {
-        self.entries().filter_map(|entry| entry.work)
-    }
-
-    fn shares_name(&self, other: &Self) -> bool {
-        // Moodle's own spelling tells two folders apart, whatever was typed in them.
-        let owners =
-            |pile: &Self| BTreeSet::from_iter(pile.folders.iter().map(|it| exact(name_in(it))));
-        !self.names.is_disjoint(&other.names)
-            && (self.folders.is_empty()
-                || other.folders.is_empty()
-                || !owners(self).is_disjoint(&owners(other)))
-    }
-
-    fn shares_key(&self, other: &Self) -> bool {
-        !self.keys.is_disjoint(&other.keys)
-    }
-
-    /// In one download, Moodle gives each student one folder.
-    fn shares_download(&self, other: &Self) -> bool {
-        let is_beside = |own: &&str| {
-            other
-                .folders
-                .iter()
-                .any(|it| submission_path::folder(it) == submission_path::folder(own))
-        };
-        self.folders.iter().any(is_beside)
-    }
-
-    fn is_surely(&self, other: &Self) -> bool {
-        let continues = || {
-            let lacks_key = self.keys.is_empty() || other.keys.is_empty();
-            lacks_key
-                && self.works().any(|own| other.works().any(|theirs| shares_start(own, theirs)))
-        };
-        self.shares_name(other)
-            && !self.shares_download(other)
-            && (self.shares_key(other) || continues())
-    }
-
-    fn may_be(&self, other: &Self) -> bool {
-        if self.shares_name(other) {
-            // The teacher may have unpacked two downloads into one folder.
-            return !self.shares_download(other) || self.shares_key(other);
+        if all.iter().filter(|other| other.code == person.code).count() > 1 {
+            let file = if pile.names.is_empty() { pile.file() } else { "" };
+            person.code = digest([&pile.identity(), file]);
         }
-        self.shares_key(other) && (self.folders.is_empty() || other.folders.is_empty())
-    }
-
-    /// Moodle's spelling, or else the fullest one.
-    fn name(&self) -> String {
-        let fullest = |names: Vec<&'e str>| names.into_iter().max_by_key(|it| (it.len(), *it));
-        let owner = fullest(self.entries().filter_map(Entry::owner).collect());
-        let typed = || fullest(self.entries().filter_map(Entry::typed_name).collect());
-        plain_name(owner.or_else(typed).unwrap_or_else(|| name_in(self.file())))
-    }
-
-    fn file(&self) -> &'e str {
-        self.entries().map(|entry| entry.file).min().unwrap_or_default()
-    }
-
-    fn keys(&self) -> Vec<String> {
-        let mut keys = Vec::from_iter(self.entries().filter_map(Entry::key).map(plain_name));
-        keys.sort_by_cached_key(|key| (exact(key), key.clone()));
-        keys.dedup_by_key(|key| exact(key));
-        keys
-    }
-
-    /// Stays the same when a loose file is renamed. Without an ID or a folder, only the beginning
-    /// of the earliest work tells two namesakes apart.
-    fn identity(&self) -> String {
-        let start = |work: &Work| {
-            (work.record.begun.map(|it| it.ms), work.head.seed, first_command_at(work))
-        };
-        let is_anonymous = self.keys.is_empty() && self.folders.is_empty();
-        let start = format!("{:?}", self.works().filter(|_| is_anonymous).map(start).min());
-        let signs = self.names.iter().chain(&self.keys).chain([&start]).map(String::as_str);
-        digest(signs.chain(self.folders.iter().map(|folder| submission_path::base(folder))))
-    }
-
-    fn label(&self) -> String {
-        let keys = self.keys().join(", ");
-        let keys = if keys.is_empty() { say!("class.ask.people.no-id") } else { keys };
-        say!("class.ask.people.label", name = self.name(), keys, file = plain_label(self.file()))
-    }
-
-    fn lessons(&self) -> impl Iterator<Item = String> {
-        self.entries().filter_map(|entry| entry.lesson).map(str::to_owned)
-    }
-
-    fn person(&self) -> Person {
-        let (file, is_undecided) = (plain_label(self.file()), self.is_undecided);
-        Person { name: self.name(), keys: self.keys(), file, is_undecided }
-    }
+        person
+    };
+    all.iter().zip(piles).map(told_apart).collect()
 }
 
-/// Whether both works were begun in the same lab at the same instant. A teacher's link gives a
-/// whole class one seed and one date, so the first command must be the same too.
-fn shares_start(own: &Work, theirs: &Work) -> bool {
-    let first = first_command_at(own);
-    let is_begun_together = own.record.begun.is_some()
-        && (own.record.begun, own.head.seed) == (theirs.record.begun, theirs.head.seed)
-        && first.is_some()
-        && first == first_command_at(theirs);
-    is_begun_together || own == theirs
+fn mark_twins(piles: &mut [Pile<'_>]) {
+    let identities = Vec::from_iter(piles.iter().map(Pile::identity));
+    for (pile, own) in piles.iter_mut().zip(&identities) {
+        pile.has_twin = identities.iter().filter(|other| *other == own).count() > 1;
+    }
 }
 
 /// The groups that a relation links, directly or through others.
-fn connected<'e>(
-    piles: Vec<Pile<'e>>,
-    links: fn(&Pile<'e>, &Pile<'e>) -> bool,
-) -> Vec<Vec<Pile<'e>>> {
-    let mut groups: Vec<Vec<Pile<'e>>> = Vec::new();
-    for pile in piles {
-        let is_linked = |group: &mut Vec<Pile<'e>>| group.iter().any(|other| links(other, &pile));
+pub(crate) fn connected<T>(items: Vec<T>, links: fn(&T, &T) -> bool) -> Vec<Vec<T>> {
+    let mut groups: Vec<Vec<T>> = Vec::new();
+    for item in items {
+        let is_linked = |group: &mut Vec<T>| group.iter().any(|other| links(other, &item));
         let mut joined = Vec::from_iter(groups.extract_if(.., is_linked).flatten());
-        joined.push(pile);
+        joined.push(item);
         groups.push(joined);
     }
     groups
@@ -374,7 +258,7 @@ fn place_nameless<'e>(
 }
 
 fn about_nameless(pile: &Pile<'_>, code: &str, people: &[Choice]) -> Question {
-    let by_file = Choice::new(BY_FILE, &say!("class.ask.nameless.file", name = pile.name()));
+    let by_file = Choice::new(BY_FILE, &say!("class.ask.nameless.file"));
     Question {
         code: code.to_owned(),
         sentence: say!("class.ask.nameless", file = plain_label(pile.file())),

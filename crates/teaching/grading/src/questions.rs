@@ -23,7 +23,7 @@ pub struct Question {
     pub sentence: String,
     /// The names and files that the question is about.
     pub facts: Vec<String>,
-    /// How the checks of a text differ, or else what they are.
+    /// The code in which the checks of a text differ. Only a teacher who asks for it sees it.
     pub changes: Vec<Change>,
     /// None of them is a default.
     pub choices: Vec<Choice>,
@@ -33,6 +33,8 @@ pub struct Question {
     pub(crate) lessons: BTreeSet<String>,
     /// Whether an answer could raise anybody's grade in those lessons.
     pub(crate) may_raise_any: bool,
+    /// It is asked only while a grade names it as the reason for waiting.
+    pub(crate) is_optional: bool,
 }
 
 /// A line that judges a student, and that one text has or lacks.
@@ -94,8 +96,8 @@ pub(crate) struct Interview<'a> {
 }
 
 impl<'a> Interview<'a> {
-    pub(crate) const fn new(answers: &'a Answers) -> Self {
-        Self { answers, asked: Vec::new() }
+    pub(crate) const fn new(answers: &'a Answers, asked: Vec<Question>) -> Self {
+        Self { answers, asked }
     }
 
     /// The answer, unless it is missing or none of the choices.

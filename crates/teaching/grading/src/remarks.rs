@@ -1,52 +1,41 @@
 //! The sentences beside a work's grade: remarks that a teacher should look into, and notes.
 
 use super::grade::minutes_and_seconds;
-use super::report::{plain, plain_label};
+use super::report::plain_label;
 use super::{Edition, Row};
-use crate::copied_work::Likeness;
 use crate::replay::End;
 use crate::text_versions::Plan;
 use crate::{Graded, Remark};
 use lesson::work::Build;
 use locale::say;
 
-/// A remark names so many files, and counts the others.
-const MAX_FILES: usize = 3;
+/// A mark in tenths, as the reader writes it.
+pub(crate) fn mark(tenths: usize) -> String {
+    say!("class.mark", whole = tenths / 10, tenths = tenths % 10)
+}
 
 impl Row {
     /// Words the mark, the remarks and the notes, once the row has been compared with the others.
     pub(crate) fn finish_wording(&mut self) {
-        let mark = |tenths: usize| say!("class.mark", whole = tenths / 10, tenths = tenths % 10);
         self.mark = self.tenths().map(mark).unwrap_or_default();
-        self.remarks = self.worded_remarks();
-        let source = self.files(Likeness::Source).map(|files| say!("class.note.source", files));
+        self.remarks.splice(..0, self.worded_remarks());
+        // No grade depends on these works.
+        if self.is_left_out || self.is_free_lab() {
+            self.remarks.clear();
+        }
         let idle = (self.end == End::Idle && self.has_open_step()).then(|| say!("class.note.idle"));
-        self.notes.extend(source.into_iter().chain(idle));
+        self.notes.extend(idle);
     }
 
     fn worded_remarks(&self) -> Vec<String> {
         let mut out = match &self.graded {
-            Err(_) if self.is_withheld => Vec::new(),
+            Err(_) if self.is_withheld || self.is_decision() => Vec::new(),
             Ok(graded) => graded.remarks.iter().map(|remark| self.worded(remark)).collect(),
             Err(why) => vec![why.clone()],
         };
         if let Some(second) = self.given_up_at() {
             out.insert(0, self.worded_limit(second));
         }
-        if self.is_classmates {
-            out.insert(
-                0,
-                say!("class.remark.other-name", owner = self.name, name = self.signed_as),
-            );
-        }
-        out.extend(self.files(Likeness::Log).map(|files| say!("class.remark.copy", files)));
-        out.extend(self.files(Likeness::Draw).map(|files| say!("class.remark.same-draw", files)));
-        let same_file = |files| say!("class.remark.same-file", file = plain(&self.file), files);
-        out.extend(self.files(Likeness::File).map(same_file));
-        let key = plain(&self.key);
-        out.extend(
-            self.files(Likeness::Key).map(|files| say!("class.remark.same-key", key, files)),
-        );
         // Whoever is stuck may look at a solution; a work that is mostly made of them is named.
         if let Some(graded) =
             self.graded.as_ref().ok().filter(|it| 2 * it.solutions() > it.steps.len())
@@ -69,35 +58,11 @@ impl Row {
         say!("class.remark.given-up-after-steps", time)
     }
 
-    fn files(&self, likeness: Likeness) -> Option<String> {
-        let like = self.like.iter().filter(|(how, _)| *how == likeness);
-        let mut files: Vec<&str> = like.map(|(_, file)| file.as_str()).collect();
-        files.sort_unstable();
-        files.dedup();
-        let named = Vec::from_iter(files.iter().take(MAX_FILES).map(|file| plain_label(file)));
-        match files.len() {
-            0 => None,
-            1..=MAX_FILES => Some(named.join(", ")),
-            all => {
-                Some(say!("class.more-files", files = named.join(", "), count = all - MAX_FILES))
-            }
-        }
-    }
-
     fn worded(&self, remark: &Remark) -> String {
-        let (passed, steps) = (self.passed(), self.headings.len());
+        let passed = self.passed();
         match remark {
             Remark::Claimed(count) => self.with_builds(say!("class.remark.claimed", count, passed)),
             Remark::OtherEnd => self.with_builds(say!("class.remark.other-end")),
-            Remark::OtherDraw(own) => {
-                say!(
-                    "class.remark.other-draw",
-                    name = self.begun_by,
-                    passed,
-                    steps,
-                    own_passed = own
-                )
-            }
             Remark::Late(count, minutes) => say!("class.remark.late", count, minutes),
             Remark::NoDates => say!("class.remark.no-dates"),
             Remark::NoExam => say!("class.remark.no-exam"),
@@ -125,6 +90,9 @@ impl Row {
                 say!("class.note.better-version", passed, steps, own_passed, own_steps)
             }
             _ if plan.is_disowned => say!("class.note.disowned"),
+            _ if plan.has_version_with_other_lab && !self.is_finished() => {
+                say!("class.note.other-lab")
+            }
             _ if plan.has_newer_version() => say!("class.note.own-version"),
             (_, Edition::Former) => say!("class.note.former-edition"),
             (_, Edition::Missing) => say!("work.missing-edition"),

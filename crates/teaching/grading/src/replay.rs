@@ -34,6 +34,7 @@ pub(crate) struct Outcome {
     /// Those of the lesson as it was played.
     pub(crate) headings: Vec<String>,
     pub(crate) minutes: u32,
+    pub(crate) limit: Option<u32>,
     /// Whether students get different values or seeds.
     pub(crate) differs: bool,
 }
@@ -53,9 +54,14 @@ impl WorkReplay {
         work: &Work,
         lesson: &Lesson,
         is_own_text: bool,
+        skips: Option<&[Option<usize>]>,
     ) -> Result<Self, ReplayError> {
+        let mut replay = Replay::new(work, lesson)?;
+        if let Some(steps) = skips {
+            replay.bind_skips(steps);
+        }
         Ok(Self {
-            replay: Replay::new(work, lesson)?,
+            replay,
             limit: Limit::default(),
             limit_with_loops: Limit::with_loops(),
             allowance: Allowance::default(),
@@ -82,7 +88,7 @@ impl WorkReplay {
         let graded = Graded::of(work, played, end);
         let (headings, minutes) = (headings(lesson), lesson.minutes);
         let differs = lesson.seed.is_none() || !lesson.draws.is_empty();
-        Outcome { graded, end, journal, drawn, headings, minutes, differs }
+        Outcome { graded, end, journal, drawn, headings, minutes, limit: lesson.limit, differs }
     }
 
     fn early_end(&mut self) -> Option<End> {

@@ -1,16 +1,13 @@
 //! The replays that grade a work. Each is made once, however often the teacher's answers change.
 
 use super::grade::{Graded, Remark};
-use super::keys::KeyKind;
-use super::names::{Closeness, Name};
-use super::owners::Signature;
-use super::people::Sender;
 use super::sources::Edition;
 use super::text::Text;
 use crate::replay::{Outcome, WorkReplay};
 use crate::text_versions::Plan;
 use lesson::format::exam;
-use lesson::work::{Student, Work};
+use lesson::player::Failure;
+use lesson::work::{UserInput, Work};
 use lesson::{Lesson, Step};
 use locale::say;
 use std::collections::BTreeMap;
@@ -24,6 +21,8 @@ pub(crate) struct Job {
     pub(crate) key: JobKey,
     /// None for a free lab.
     text: Option<Arc<Text>>,
+    /// See [`Plan::answers`].
+    answers: Option<Arc<Text>>,
 }
 
 /// All that a replay depends on.
@@ -31,10 +30,11 @@ pub(crate) struct Job {
 pub(crate) struct JobKey {
     work: String,
     text: String,
-    /// The seed that draws an exam.
-    seed: u64,
+    answers: String,
     /// Whether the student had these checks.
     is_own_text: bool,
+    /// For other checks, the step that each skip of an exam meant.
+    skips: Option<Vec<Option<usize>>>,
 }
 
 /// The finished replays.
@@ -50,7 +50,7 @@ pub(crate) struct Running {
 impl Running {
     pub(crate) fn new(job: &Job, mut work: Work) -> Result<Self, String> {
         let lesson = match &job.text {
-            Some(text) => lesson_of(text, job.key.seed)?,
+            Some(text) => lesson_of(text, job.answers.as_deref(), work.head.seed)?,
             None => work.head.free_lab(),
         };
         if !job.key.is_own_text {
@@ -58,8 +58,9 @@ impl Running {
             let patience_ms = lesson.steps.iter().map(Step::patience_ms).max().unwrap_or(0);
             work.now = work.now.saturating_add(patience_ms.saturating_mul(1000));
         }
-        let recount =
-            WorkReplay::new(&work, &lesson, job.key.is_own_text).map_err(|it| it.to_string())?;
+        let JobKey { is_own_text, skips, .. } = &job.key;
+        let recount = WorkReplay::new(&work, &lesson, *is_own_text, skips.as_deref())
+            .map_err(|error| error.to_string())?;
         Ok(Self { work, recount })
     }
 
@@ -69,9 +70,22 @@ impl Running {
     }
 }
 
-fn lesson_of(text: &Text, seed: u64) -> Result<Lesson, String> {
+fn lesson_of(text: &Text, answers: Option<&Text>, seed: u64) -> Result<Lesson, String> {
     let lesson = text.lesson().ok_or_else(|| say!("class.bad-lesson", file = text.file))?;
-    Ok(if lesson.is_exam() { exam::keyed(&text.file, &text.text, seed) } else { lesson })
+    if !lesson.is_exam() {
+        return Ok(lesson);
+    }
+    let mut exam = exam::keyed(&text.file, &text.text, seed);
+    for keyed in
+        answers.map(|it| lesson_of(it, None, seed)).transpose()?.iter().flat_map(|it| &it.steps)
+    {
+        if let Some(step) = exam.steps.iter_mut().find(|step| step.check.id == keyed.check.id)
+            && !step.key.is_empty()
+        {
+            step.key.clone_from(&keyed.key);
+        }
+    }
+    Ok(exam)
 }
 
 /// A replay that another thread can make.
@@ -115,78 +129,96 @@ pub(crate) struct Comparison {
     pub(crate) possible_tenths: Option<usize>,
 }
 
-/// A work with all that is decided about it.
+/// A work with the text that grades it.
 pub(crate) struct Count<'c> {
     pub(crate) place: usize,
     pub(crate) work: &'c Work,
     /// A digest of the work.
     pub(crate) digest: &'c str,
-    pub(crate) sender: &'c Sender,
     /// None for a free lab.
     pub(crate) plan: Option<&'c Plan>,
 }
 
 impl Count<'_> {
-    fn job(&self, text: Option<&Arc<Text>>, seed: u64, is_own_text: bool) -> Job {
-        let (work, named) =
-            (self.digest.to_owned(), text.map_or("", |text| text.digest()).to_owned());
-        Job {
-            place: self.place,
-            key: JobKey { work, text: named, seed, is_own_text },
-            text: text.cloned(),
+    fn job(&self, text: Option<&Arc<Text>>, answers: Option<&Arc<Text>>, is_own_text: bool) -> Job {
+        let digest = |text: Option<&Arc<Text>>| text.map_or("", |text| text.digest()).to_owned();
+        let key = JobKey {
+            work: self.digest.to_owned(),
+            text: digest(text),
+            answers: digest(answers),
+            is_own_text,
+            skips: None,
+        };
+        Job { place: self.place, key, text: text.cloned(), answers: answers.cloned() }
+    }
+
+    /// The replay with the checks that the student had, as far as those are at hand.
+    fn own_job(&self) -> Job {
+        match self.plan {
+            None => self.job(None, None, true),
+            Some(plan) if !plan.has_own_checks => self.job(Some(&plan.own), None, true),
+            Some(plan) => {
+                self.job(Some(&plan.text), plan.answers(), plan.edition != Edition::Missing)
+            }
         }
     }
 
-    /// The replay in the text that counts, and that in the work's own draw if it is another's.
-    fn first_jobs(&self) -> (Job, Option<Job>) {
-        let own_seed = self.work.head.seed;
-        let Some(plan) = self.plan else { return (self.job(None, own_seed, true), None) };
-        let is_drawn = plan.text.is_exam() && plan.text.has_draws;
-        let seed =
-            if is_drawn { due_seed(self.work, self.sender, &plan.text.id) } else { own_seed };
-        let has_own_checks = !plan.is_disowned && plan.edition != Edition::Missing;
-        let in_own_draw =
-            (seed != own_seed).then(|| self.job(Some(&plan.text), own_seed, has_own_checks));
-        (self.job(Some(&plan.text), seed, has_own_checks && seed == own_seed), in_own_draw)
+    /// The replay with other checks. None while the one that tells what each skip meant is missing.
+    fn job_in(&self, text: &Arc<Text>, results: &Results) -> Option<Job> {
+        let mut job = self.job(Some(text), None, false);
+        if self.work.inputs.iter().all(|act| act.input != UserInput::Skip) {
+            return Some(job);
+        }
+        let own_job = self.own_job();
+        if let (Ok(own), Some(own_text)) = (results.get(&own_job.key)?, &own_job.text) {
+            let steps = own.graded.steps.iter().enumerate();
+            let skipped = steps.filter(|(_, step)| step.failure == Some(Failure::Skipped));
+            job.key.skips = Some(skipped.map(|(at, _)| text.place_of_step(own_text, at)).collect());
+        }
+        Some(job)
     }
 
-    fn rival_jobs(&self, counted: &Graded) -> Vec<Job> {
+    /// The replay in the text that counts, or else the one that must come before it.
+    fn first_job(&self, results: &Results) -> Job {
+        let other = self.plan.filter(|plan| !plan.has_own_checks);
+        other.and_then(|plan| self.job_in(&plan.text, results)).unwrap_or_else(|| self.own_job())
+    }
+
+    fn rival_jobs(&self, counted: &Graded, results: &Results) -> Vec<Job> {
         let can_gain = counted.passed() < counted.steps.len();
         let rivals = self.plan.iter().filter(|_| can_gain).flat_map(|plan| &plan.rivals);
-        rivals.map(|text| self.job(Some(text), self.work.head.seed, false)).collect()
+        rivals.filter_map(|text| self.job_in(text, results)).collect()
     }
 
-    /// The replays that are needed, as far as the finished ones tell.
-    pub(crate) fn jobs(&self, results: &Results) -> Vec<Job> {
-        if self.plan.is_some_and(|plan| plan.edition == Edition::Unchecked) {
+    /// The replays that are needed, as far as the finished ones tell. A text that the teacher has
+    /// not confirmed is played only to verify a certificate.
+    pub(crate) fn jobs(&self, results: &Results, is_verifying: bool) -> Vec<Job> {
+        if self.plan.is_some_and(|plan| !plan.is_played(is_verifying)) {
             return Vec::new();
         }
-        let (first, in_own_draw) = self.first_jobs();
+        let first = self.first_job(results);
         let counted = results.get(&first.key).and_then(|result| result.as_ref().ok());
-        let rivals = counted.map(|outcome| self.rival_jobs(&outcome.graded)).unwrap_or_default();
-        [first].into_iter().chain(in_own_draw).chain(rivals).collect()
+        let rivals = counted.map(|it| self.rival_jobs(&it.graded, results)).unwrap_or_default();
+        [first].into_iter().chain(rivals).collect()
     }
 
     /// The outcome that counts, once all [`Self::jobs`] are done.
-    pub(crate) fn outcome(&self, results: &Results) -> Result<(Outcome, Comparison), String> {
+    pub(crate) fn outcome(
+        &self,
+        results: &Results,
+        is_verifying: bool,
+    ) -> Result<(Outcome, Comparison), String> {
         let result = |job: &Job| results.get(&job.key).cloned();
-        let (first, in_own_draw) = self.first_jobs();
-        let mut outcome = result(&first).unwrap_or_else(|| Err(say!("class.withheld")))?;
+        let first = self.jobs(results, is_verifying).first().and_then(result);
+        let mut outcome = first.unwrap_or_else(|| Err(say!("class.withheld")))?;
         let mut comparison = Comparison::default();
         let Some(plan) = self.plan else { return Ok((outcome, comparison)) };
-        if in_own_draw.is_some() || plan.is_disowned {
-            let own =
-                in_own_draw.as_ref().and_then(result).and_then(Result::ok).map(|it| it.graded);
-            let other_draw =
-                in_own_draw.map(|_| Remark::OtherDraw(own.as_ref().map_or(0, Graded::passed)));
-            let remarks = other_draw.into_iter().chain(plan.evades_exam.then_some(Remark::NoExam));
-            merge_remarks(
-                &mut outcome.graded,
-                remarks.collect(),
-                own.filter(|_| !plan.is_disowned),
-            );
+        if !plan.has_own_checks {
+            // Only the work's own text can tell whether a replay shows what the student saw.
+            let evades_exam = plan.text.is_exam() && !plan.own.is_exam();
+            outcome.graded.remarks = Vec::from_iter(evades_exam.then_some(Remark::NoExam));
         }
-        let rivals = self.rival_jobs(&outcome.graded);
+        let rivals = self.rival_jobs(&outcome.graded, results);
         let rivals = rivals.iter().filter_map(|job| result(job)?.ok());
         let best = rivals.max_by_key(|rival| rival.graded.tenths());
         let Some(mut best) = best.filter(|it| it.graded.tenths() > outcome.graded.tenths()) else {
@@ -197,34 +229,7 @@ impl Count<'_> {
             return Ok((outcome, comparison));
         }
         comparison.own = Some((outcome.graded.passed(), outcome.graded.steps.len()));
-        merge_remarks(&mut best.graded, Vec::new(), Some(outcome.graded));
+        best.graded.remarks = outcome.graded.remarks;
         Ok((best, comparison))
     }
-}
-
-/// Only the work's own text can tell whether a replay shows what the student saw.
-fn merge_remarks(graded: &mut Graded, mut remarks: Vec<Remark>, own: Option<Graded>) {
-    remarks.extend(own.into_iter().flat_map(|own| own.remarks).filter(Remark::is_about_replay));
-    remarks.extend(graded.remarks.drain(..).filter(|remark| !remark.is_about_replay()));
-    graded.remarks = remarks;
-}
-
-/// The seed that the sender's exam should have. A student may have begun the exam with a name and
-/// no id.
-fn due_seed(work: &Work, sender: &Sender, id: &str) -> u64 {
-    if sender.signature == Signature::Classmates {
-        return exam::seed_of(id, Student::new(&sender.name, &sender.key).identity());
-    }
-    let beginner = work.record.student.as_ref().filter(|student| has_signed(student, work));
-    let identities = [work.key.as_deref(), work.name.as_deref(), beginner.map(Student::identity)];
-    let seeds = identities.into_iter().flatten().map(|who| exam::seed_of(id, who));
-    seeds.min_by_key(|seed| *seed != work.head.seed).unwrap_or_else(|| exam::seed_of(id, ""))
-}
-
-/// Whether a work is signed by this student, perhaps with a fuller name or another kind of key.
-fn has_signed(student: &Student, work: &Work) -> bool {
-    let signed = Name::new(work.name.as_deref().unwrap_or_default());
-    let kind = work.key.as_deref().and_then(KeyKind::of);
-    Name::new(&student.name).closeness(&signed) >= Closeness::Shortened
-        && (kind.is_none() || kind != KeyKind::of(&student.key))
 }

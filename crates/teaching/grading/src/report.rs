@@ -1,8 +1,11 @@
 //! A graded class: its questions, its gradebook, and what became of each file.
 
+use super::certificate_code::Verification;
+use super::decisions::{Anchor, Decision, Decisions, Ruling};
 use super::questions::Question;
 use super::row::Row;
 use crate::text_versions::LessonKey;
+use locale::say;
 use serde::{Deserialize, Serialize};
 
 /// A graded class.
@@ -14,10 +17,23 @@ pub struct Report {
     pub lessons: Vec<Column>,
     /// In the order of their names.
     pub students: Vec<StudentRow>,
-    /// Each attempt, and each file that should have held one, in the order of the files.
+    /// Each attempt, and each file that should have held one, in the order of the files. The grades
+    /// that only a decision gives come last.
     pub rows: Vec<Row>,
     /// Every file that was given, and every file inside an archive.
     pub files: Vec<InputFile>,
+    /// Warnings about files that are nobody's, for the teacher to look into.
+    pub remarks: Vec<String>,
+    /// The same that need no action.
+    pub notes: Vec<String>,
+    /// Those of the teacher's decisions that are about this class.
+    pub decisions: Decisions,
+    /// So many others are about grades that it does not have.
+    pub unused_decisions: usize,
+    /// The result for the code of a certificate, if one was given.
+    pub verification: Option<Verification>,
+    /// The title of the teacher's course.
+    pub(crate) course: Option<String>,
 }
 
 /// One lesson of the gradebook.
@@ -25,8 +41,8 @@ pub struct Report {
 pub struct Column {
     /// No other column has it.
     pub title: String,
-    /// An open question could change one of its grades.
-    pub is_open: bool,
+    /// Whether that course lists it.
+    pub(crate) is_in_course: bool,
     pub(crate) key: LessonKey,
 }
 
@@ -52,6 +68,20 @@ pub struct StudentRow {
 pub struct Cell {
     /// Their places among the rows. The one that counts comes first.
     pub attempts: Vec<usize>,
+    /// The teacher's decision that is in force.
+    pub ruling: Ruling,
+    /// Those of all attempts, also of an attempt that came in several files.
+    pub remarks: Vec<String>,
+    pub(crate) anchor: Anchor,
+}
+
+impl Cell {
+    /// The decision that gives this grade another ruling.
+    #[must_use]
+    pub fn decide(&self, ruling: Ruling) -> Decisions {
+        let decision = Decision { anchor: self.anchor.clone(), ruling };
+        Decisions { grades: vec![decision], ..Decisions::default() }
+    }
 }
 
 /// What became of a file.
@@ -92,6 +122,17 @@ pub(crate) fn plain_label(label: &str) -> String {
     plain(cut(label, MAX_LABEL))
 }
 
+/// The first few of some names or paths, and the number of the others.
+pub(crate) fn listed<'n>(names: impl IntoIterator<Item = &'n str>) -> String {
+    const MAX_LISTED: usize = 5;
+    let mut names = names.into_iter();
+    let first = Vec::from_iter(names.by_ref().take(MAX_LISTED).map(plain_label)).join("; ");
+    match names.count() {
+        0 => first,
+        count => say!("class.more", first, count),
+    }
+}
+
 /// The counting attempts at one lesson that have the same steps.
 #[derive(Clone, Debug)]
 pub struct Sheet<'r> {
@@ -113,6 +154,21 @@ impl Report {
     /// The questions that grades are waiting for.
     pub fn open_questions(&self) -> impl Iterator<Item = &Question> {
         self.questions.iter().filter(|question| question.answer.is_none())
+    }
+
+    /// How many grades wait for them.
+    #[must_use]
+    pub fn withheld(&self) -> usize {
+        let cells = self.students.iter().flat_map(|student| &student.cells);
+        cells.filter(|cell| self.shown(cell).is_some_and(|row| row.is_withheld)).count()
+    }
+
+    /// Whether no question is open, and nothing was remarked.
+    #[must_use]
+    pub fn is_settled(&self) -> bool {
+        self.open_questions().next().is_none()
+            && self.remarks.is_empty()
+            && self.rows.iter().all(|row| row.remarks.is_empty())
     }
 
     /// The attempt that gives a cell's grade, or tells why there is none.

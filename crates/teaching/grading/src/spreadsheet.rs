@@ -61,6 +61,7 @@ impl Report {
                 number(|g| g.wrong().to_string()),
                 number(|g| g.dates.map(|(begun, _)| begun.day_and_time()).unwrap_or_default()),
                 number(|g| g.dates.map(|(_, last)| last.day_and_time()).unwrap_or_default()),
+                cell(row.decision.as_ref().map_or("", |decision| &decision.sentence)),
             ];
             out.push_str(&cells.join(separator));
             out.push_str("\r\n");
@@ -73,13 +74,18 @@ impl Report {
     pub fn lines(&self) -> Vec<Line<'_>> {
         let mut lines = Vec::new();
         for student in &self.students {
+            let before = lines.len();
             for (lesson, cell) in self.lessons.iter().zip(&student.cells) {
                 let Some(row) = self.shown(cell) else { continue };
-                let remarks =
-                    Self::remarks_of(cell.attempts.iter().map(|place| &self.rows[*place]));
+                let remarks = cell.remarks.iter().map(String::as_str).collect();
                 lines.push(Line { row, title: &lesson.title, remarks, total: student.total });
             }
-            lines.extend(student.ungraded.iter().map(|place| Line::of(&self.rows[*place])));
+            let ungraded = student.ungraded.iter().map(|place| &self.rows[*place]);
+            lines.extend(ungraded.clone().filter(|row| !row.is_free_lab()).map(Line::of));
+            // A free lab has no grade, but it may be all that shows that a student is there.
+            if lines.len() == before {
+                lines.extend(ungraded.take(1).map(Line::of));
+            }
         }
         lines.extend(self.strays().map(Line::of));
         lines
@@ -88,16 +94,6 @@ impl Report {
     /// The files that hold no work, and that are no student's.
     pub fn strays(&self) -> impl Iterator<Item = &Row> {
         self.rows.iter().filter(|row| row.person.is_none())
-    }
-
-    fn remarks_of<'r>(rows: impl IntoIterator<Item = &'r Row>) -> Vec<&'r str> {
-        let mut all = Vec::new();
-        for remark in rows.into_iter().flat_map(|row| &row.remarks) {
-            if !all.contains(&remark.as_str()) {
-                all.push(remark.as_str());
-            }
-        }
-        all
     }
 }
 
@@ -117,7 +113,12 @@ impl<'r> Line<'r> {
     /// The line of one attempt or file.
     #[must_use]
     pub fn of(row: &'r Row) -> Self {
-        Self { row, title: &row.title, remarks: Report::remarks_of([row]), total: None }
+        Self {
+            row,
+            title: &row.title,
+            remarks: row.remarks.iter().map(String::as_str).collect(),
+            total: None,
+        }
     }
 }
 

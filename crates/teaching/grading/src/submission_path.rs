@@ -1,5 +1,8 @@
 //! Reads the path of a submitted file: whose it is, and whether it is meant to be a work.
 
+use authoring::archive::is_system_file;
+use authoring::file_import::LEFT_OUT;
+
 /// Moodle names a student's folder, or file, `NAME_NUMBER_assignsubmission_…`.
 const MOODLE: &str = "_assignsubmission_";
 
@@ -9,16 +12,17 @@ const NAMELESS: [&str; 7] =
 
 const SEPARATORS: [char; 2] = ['/', '\\'];
 
-/// Whether a person put the file there. macOS leaves a hidden twin beside each file of an archive.
+/// Whether a person put the file there.
 #[must_use]
 pub fn is_visible(file: &str) -> bool {
-    let name = base(file);
-    let is_hidden = match submission(file) {
-        // A student's only file may be called `.json`.
-        Some(_) => name.starts_with("._") || name == ".DS_Store",
-        None => name.starts_with('.'),
-    };
-    !is_hidden && !file.split(SEPARATORS).any(|part| part == "__MACOSX")
+    // In Moodle, a student's only file may be called `.json`.
+    let is_hidden = submission(file).is_none() && base(file).starts_with('.');
+    !is_hidden && !is_system_file(file)
+}
+
+/// Whether a file lies in a folder that a program fills, such as `node_modules`.
+pub(crate) fn is_generated(file: &str) -> bool {
+    file.split(SEPARATORS).any(|name| LEFT_OUT.contains(&name))
 }
 
 /// Whether a file's name ends so behind its last dot, in capitals or not.

@@ -1,23 +1,25 @@
 //! One text of a lesson, and how it compares with another.
 
 use super::former_edition;
-use super::questions::{Change, digest};
+use super::own_files::{HandOut, Role};
+use super::questions::digest;
 use super::report::{plain, plain_label};
+use super::submission_path::base;
 use authoring::translation;
+use lesson::checks::condition::Line;
 use lesson::format::attached;
 use lesson::format::edition::{for_students, in_mode};
 use lesson::format::saved::as_meant;
 use lesson::format::skim::Skimmed;
 use lesson::format::token::spans;
 use lesson::work::{self, Head};
-use lesson::{Lesson, Mode};
+use lesson::{Lesson, Mode, Step};
 use lesson_text::header::key_of;
-use lesson_text::lines::{At, is_outcome, lines, split_message, strip_comment};
-use similar::{Algorithm, ChangeTag};
+use lesson_text::lines::{At, Placed, is_outcome, lines, split_message, strip_comment};
 use std::sync::OnceLock;
 
-/// The keys of a header that shape the lab or the grade. Draws are the indented lines.
-const RULE_KEYS: [&str; 4] = ["cluster", "docker", "seed", "clues"];
+/// The keys of a header that shape the lab. Draws are the indented lines.
+const LAB_KEYS: [&str; 3] = ["cluster", "docker", "seed"];
 
 /// Where a text comes from. Only the first two grade without the teacher's word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,15 +42,28 @@ pub(crate) struct Text {
     pub(crate) title: String,
     /// The file of its original, if it is a translation.
     pub(crate) original: Option<String>,
+    /// The teacher has named it as the current version.
+    pub(crate) is_current: bool,
+    pub(crate) hand_out: Option<HandOut>,
     mode: Mode,
-    is_student_edition: bool,
+    pub(crate) is_student_edition: bool,
     pub(crate) limit: Option<u32>,
     pub(crate) has_draws: bool,
+    pub(crate) has_fixed_seed: bool,
+    steps: OnceLock<Vec<StepOutline>>,
     played: OnceLock<String>,
     other_edition: OnceLock<String>,
     student_rules: OnceLock<Vec<String>>,
+    lab: OnceLock<Vec<String>>,
     version: OnceLock<String>,
     digest: OnceLock<String>,
+}
+
+/// What another version of an exam must know of a step.
+#[derive(Debug)]
+struct StepOutline {
+    id: String,
+    judges_answer: bool,
 }
 
 /// A text without what an editor or a way of sharing changes in it.
@@ -66,17 +81,32 @@ impl Text {
             id: header.id,
             title: plain_label(&header.title),
             original: translation::source_of(&text).map(|(file, ..)| file.to_owned()),
+            is_current: false,
+            hand_out: None,
             mode: header.mode,
             is_student_edition: header.is_student_edition,
             limit: header.limit,
             has_draws: !header.draws.is_empty(),
+            has_fixed_seed: header.seed.is_some(),
             text,
+            steps: OnceLock::new(),
             played: OnceLock::new(),
             other_edition: OnceLock::new(),
             student_rules: OnceLock::new(),
+            lab: OnceLock::new(),
             version: OnceLock::new(),
             digest: OnceLock::new(),
         }
+    }
+
+    pub(crate) fn with_role(mut self, role: Role) -> Self {
+        match role {
+            Role::Plain => {}
+            Role::Current => self.is_current = true,
+            Role::Translation(original) => self.original = Some(base(&original).to_owned()),
+            Role::HandedOut(hand_out) => self.hand_out = Some(hand_out),
+        }
+        self
     }
 
     pub(crate) fn digest(&self) -> &str {
@@ -123,10 +153,13 @@ impl Text {
         names(&for_students(&self.text)) || names(self.other_edition())
     }
 
-    /// The rules as an edition has them, so that a hashed answer equals its plain one.
+    /// The text as an edition has it, so that a hashed answer equals its plain one.
+    pub(crate) fn without_answers(&self) -> String {
+        in_mode(&self.text, if self.is_exam() { Mode::Exam } else { Mode::Homework })
+    }
+
     fn student_rules(&self) -> &[String] {
-        let mode = if self.is_exam() { Mode::Exam } else { Mode::Homework };
-        self.student_rules.get_or_init(|| rules(&in_mode(&self.text, mode)))
+        self.student_rules.get_or_init(|| rules(&self.without_answers()))
     }
 
     /// Whether both differ at most in prose, help and time limit, as far as a student can see.
@@ -145,44 +178,70 @@ impl Text {
         })
     }
 
-    /// The rules that this text has and `other` lacks, and the reverse. Without it, all are new.
-    pub(crate) fn changes_from(&self, other: Option<&Self>) -> Vec<Change> {
-        let is_whole = |text: &Self| !text.is_student_edition;
-        let has_answers = is_whole(self) && other.is_none_or(is_whole);
-        let shown = |text: &Self| {
-            let mut lines = match has_answers {
-                true => rules(&comparable(&text.text)),
-                false => text.student_rules().to_vec(),
-            };
-            lines.insert(0, format!("title: {}", text.title));
-            lines.extend(text.limit.map(|minutes| format!("limit: {minutes}")));
-            lines.extend(text.is_exam().then(|| "exam: yes".to_owned()));
-            Vec::from_iter(lines.iter().map(|line| plain(line.trim_end())))
+    /// Whether both prepare the same lab, and draw the same values for each student.
+    pub(crate) fn has_lab_of(&self, other: &Self) -> bool {
+        self.lab() == other.lab()
+    }
+
+    fn lab(&self) -> &[String] {
+        self.lab.get_or_init(|| {
+            let text = self.without_answers();
+            let prepares = |(_, at, line): &Placed<'_>| prepares_lab(*at, line);
+            let lab = lines(&text).into_iter().filter(prepares);
+            lab.map(|(_, _, line)| line.trim_end().to_owned()).filter(|it| !it.is_empty()).collect()
+        })
+    }
+
+    fn steps(&self) -> &[StepOutline] {
+        let outline = |step: Step| StepOutline {
+            judges_answer: step.check.lines.iter().any(Line::judges_answer),
+            id: step.check.id,
         };
-        let (theirs, own) = (other.map(shown).unwrap_or_default(), shown(self));
-        let edits = similar::capture_diff_slices(Algorithm::Myers, &theirs, &own);
-        let lines = edits.iter().flat_map(|edit| edit.iter_changes(&theirs, &own));
-        lines
-            .filter_map(|line| match line.tag() {
-                ChangeTag::Insert => Some(Change::Added(line.value())),
-                ChangeTag::Delete => Some(Change::Removed(line.value())),
-                ChangeTag::Equal => None,
-            })
-            .collect()
+        self.steps.get_or_init(|| {
+            self.lesson().into_iter().flat_map(|it| it.steps).map(outline).collect()
+        })
+    }
+
+    /// The place of a step of another version. One that has got another id keeps its place.
+    pub(crate) fn place_of_step(&self, other: &Self, place: usize) -> Option<usize> {
+        let (id, steps) = (&other.steps().get(place)?.id, self.steps());
+        let is_renamed = || {
+            steps.len() == other.steps().len()
+                && other.steps().iter().all(|step| step.id != steps[place].id)
+        };
+        steps.iter().position(|step| step.id == *id).or_else(|| is_renamed().then_some(place))
+    }
+
+    /// Whether this exam has an answer for each question of an earlier one's student edition.
+    pub(crate) fn has_answers_for(&self, earlier: &Self) -> bool {
+        let is_answered = |asked: &StepOutline| {
+            self.steps().iter().any(|own| own.id == asked.id && own.judges_answer)
+        };
+        self.has_lab_of(earlier)
+            && earlier.steps().iter().filter(|step| step.judges_answer).all(is_answered)
     }
 }
 
-/// The lines that prepare the lab or decide whether a step passes.
-fn rules(text: &str) -> Vec<String> {
-    let rule = |(_, at, line): (u32, At<'_>, &str)| match at {
-        At::Front if RULE_KEYS.contains(&&*key_of(line)) || line.starts_with([' ', '\t']) => {
-            Some(line.to_owned())
-        }
-        At::Block("setup" | "file") => Some(line.to_owned()),
+pub(crate) fn prepares_lab(at: At<'_>, line: &str) -> bool {
+    match at {
+        At::Front => LAB_KEYS.contains(&&*key_of(line)) || line.starts_with([' ', '\t']),
+        At::Block(name) => ["setup", "file"].contains(&name),
+        At::Text | At::Fence(_) => false,
+    }
+}
+
+/// What a line says about the lab, or about whether a step passes.
+pub(crate) fn rule((_, at, line): Placed<'_>) -> Option<String> {
+    match at {
+        _ if prepares_lab(at, line) => Some(line.to_owned()),
+        At::Front if key_of(line) == "clues" => Some(line.to_owned()),
         At::Block("check") => check_rule(line.trim()),
         At::Block("ask") => question_rule(line),
         At::Front | At::Text | At::Fence(_) | At::Block(_) => None,
-    };
+    }
+}
+
+fn rules(text: &str) -> Vec<String> {
     lines(text).into_iter().filter_map(rule).collect()
 }
 

@@ -3,10 +3,12 @@
 //! Only the teacher's texts grade. Any other needs the teacher's word, and so does the choice
 //! between two of them that judge differently: a correction and next week's copy look alike.
 
-use super::questions::{Change, Choice, GroupWording, Interview, Member, Question, digest};
+use super::questions::{Interview, digest};
 use super::sources::{Edition, Source};
 use super::text::{Origin, Text};
+use super::text_questions::{self, Ownership, Users, Version};
 use crate::submission_path::base;
+use lesson::work::Date;
 use locale::say;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,13 +17,9 @@ use std::sync::Arc;
 /// The one version that all editions and translations of a built-in lesson are.
 const BUILT_IN: &str = "built-in";
 
-const MINE: &str = "mine";
-const NOT_MINE: &str = "not-mine";
-
 /// What a student gets one grade for: a lesson in all its versions and translations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct LessonKey {
-    /// Empty for a free lab.
     pub(crate) id: String,
     /// A version for practice has hints and solutions, so it cannot stand for the exam.
     pub(crate) is_exam: bool,
@@ -41,40 +39,75 @@ pub(crate) struct Plan {
     pub(crate) lesson: LessonKey,
     /// The current version, which names the lesson's column.
     pub(crate) current: Arc<Text>,
+    /// The text that the student had.
+    pub(crate) own: Arc<Text>,
     /// The text in which the work is played.
     pub(crate) text: Arc<Text>,
+    /// Whether that text has the checks that the student had.
+    pub(crate) has_own_checks: bool,
     pub(crate) edition: Edition,
     /// The teacher has disowned the work's own text.
     pub(crate) is_disowned: bool,
-    /// Its own text is no exam, so the student had the coach's help.
-    pub(crate) evades_exam: bool,
     /// An open question decides its text or its lesson.
     pub(crate) is_undecided: bool,
     /// The versions in which an unfinished work is played too: the current one, or else all others.
     pub(crate) rivals: Vec<Arc<Text>>,
+    /// The code of the question that would name one of those as current.
+    pub(crate) rivals_question: Option<String>,
+    /// Another version of its exam is no rival only because it has another setup or other draws.
+    pub(crate) has_version_with_other_lab: bool,
 }
 
 impl Plan {
+    /// Until the teacher answers, a text has a column of its own, without grades.
+    fn unconfirmed(text: &Arc<Text>) -> Self {
+        let version = text.version().to_owned();
+        Self {
+            lesson: LessonKey { id: text.id.clone(), is_exam: text.is_exam(), version },
+            current: text.clone(),
+            own: text.clone(),
+            text: text.clone(),
+            has_own_checks: true,
+            edition: Edition::Unchecked,
+            is_disowned: false,
+            is_undecided: true,
+            rivals: Vec::new(),
+            rivals_question: None,
+            has_version_with_other_lab: false,
+        }
+    }
+
     /// Whether the teacher has said which version is current, and it is not the work's.
     pub(crate) fn has_newer_version(&self) -> bool {
         self.rivals.iter().any(|rival| Arc::ptr_eq(rival, &self.current))
             && !Arc::ptr_eq(&self.text, &self.current)
     }
+
+    pub(crate) fn is_played(&self, is_verifying: bool) -> bool {
+        self.edition != Edition::Unchecked || is_verifying && self.text.can_grade()
+    }
+
+    /// The text that lends its answers to the student edition of an earlier exam.
+    pub(crate) fn answers(&self) -> Option<&Arc<Text>> {
+        (!self.text.can_grade()).then_some(&self.current)
+    }
 }
 
-/// A work's text, and who used it.
+/// A work's text, who used it, and since when.
 pub(crate) struct Use<'c> {
     pub(crate) source: Source,
     pub(crate) student: &'c str,
+    pub(crate) begun: Option<Date>,
 }
 
 /// The teacher's texts that can grade a work.
 enum Match {
     /// Several, if exams differ only in their answers.
     Own(Vec<Arc<Text>>, Edition),
+    /// These correct the work's own text.
+    Earlier(Vec<Arc<Text>>),
     Disowned(Vec<Arc<Text>>),
     Unconfirmed,
-    LacksAnswers,
 }
 
 /// The texts with one `id`.
@@ -85,43 +118,30 @@ pub(crate) struct TextVersions<'c> {
     /// The built-in lesson with this id, in the languages of the works.
     built_in: Vec<Arc<Text>>,
     uses: Vec<Use<'c>>,
-    named_current: Vec<Arc<Text>>,
     /// For each text that the teacher was asked about, the answer.
-    confirmed: Vec<(Arc<Text>, Option<bool>)>,
-}
-
-/// The plans of a family's works, in the order of their uses.
-pub(crate) struct Decision {
-    pub(crate) plans: Vec<Result<Plan, String>>,
-    /// The questions that matter only if a rival version gives somebody a better grade.
-    pub(crate) optional: Vec<String>,
+    confirmed: Vec<(Arc<Text>, Option<Ownership>)>,
 }
 
 impl<'c> TextVersions<'c> {
-    pub(crate) fn new(
-        given: Vec<Arc<Text>>,
-        built_in: Vec<Arc<Text>>,
-        uses: Vec<Use<'c>>,
-        is_current: impl Fn(&Text) -> bool,
-    ) -> Self {
+    pub(crate) fn new(given: Vec<Arc<Text>>, built_in: Vec<Arc<Text>>, uses: Vec<Use<'c>>) -> Self {
         let (mut trusted, submitted): (Vec<_>, _) =
             given.into_iter().partition(|text| text.origin == Origin::Teacher);
-        trusted.sort_by_cached_key(|text| (!is_current(text), text.digest().to_owned()));
-        let named_current = trusted.iter().filter(|text| is_current(text)).cloned().collect();
-        Self { trusted, submitted, built_in, uses, named_current, confirmed: Vec::new() }
+        trusted.sort_by_cached_key(|it| (!it.is_current, it.digest().to_owned(), it.file.clone()));
+        Self { trusted, submitted, built_in, uses, confirmed: Vec::new() }
     }
 
-    pub(crate) fn decide(mut self, interview: &mut Interview<'_>) -> Decision {
+    /// The plans of the works, in the order of their uses.
+    pub(crate) fn decide(mut self, interview: &mut Interview<'_>) -> Vec<Result<Plan, String>> {
         let submitted = std::mem::take(&mut self.submitted);
         self.confirm(submitted, interview);
         self.confirm(self.uses.iter().map(|it| it.source.text.clone()).collect(), interview);
-        let matches = Vec::from_iter(self.uses.iter().map(|it| self.matched(&it.source)));
-        let mut optional = Vec::new();
+        let matches =
+            Vec::from_iter(self.uses.iter().map(|it| self.matched(&it.source, interview)));
         let [practice, exams] =
-            [false, true].map(|is_exam| self.versions(is_exam, &matches, interview, &mut optional));
+            [false, true].map(|is_exam| self.versions(is_exam, &matches, interview));
         let plan =
             |(found, used): (Match, &Use<'_>)| self.plan(found, &used.source, [&practice, &exams]);
-        Decision { plans: matches.into_iter().zip(&self.uses).map(plan).collect(), optional }
+        matches.into_iter().zip(&self.uses).map(plan).collect()
     }
 
     /// The texts that give the grades of `text`: its sources, or else those with its rules.
@@ -150,19 +170,21 @@ impl<'c> TextVersions<'c> {
             }
             let code = digest([text.version(), &format!("{:?}", text.limit)]);
             let first = unknown.entry(code).or_insert_with(|| text.clone());
-            if text.digest() < first.digest() {
+            if (text.digest(), &text.file) < (first.digest(), &first.file) {
                 *first = text;
             }
         }
         let answers = Vec::from_iter(unknown.into_iter().map(|(code, text)| {
-            let answer = interview.ask(self.question_about(code, &text));
-            (text, answer.map(|answer| answer == MINE))
+            let (known, users) = (self.stand_ins(&text).into_iter().next(), self.users_of(&text));
+            let answer =
+                text_questions::ask_ownership(code, &text, known.as_deref(), &users, interview);
+            (text, answer)
         }));
-        for (text, is_mine) in answers {
-            if is_mine == Some(true) && text.can_grade() {
+        for (text, ownership) in answers {
+            if ownership == Some(Ownership::Mine) && text.can_grade() {
                 self.trusted.push(text.clone());
             }
-            self.confirmed.push((text, is_mine));
+            self.confirmed.push((text, ownership));
         }
     }
 
@@ -180,49 +202,19 @@ impl<'c> TextVersions<'c> {
     }
 
     /// What the teacher has said of a text with these rules. The inner none is an open question.
-    fn verdict_on(&self, text: &Text) -> Option<Option<bool>> {
+    fn verdict_on(&self, text: &Text) -> Option<Option<Ownership>> {
         let asked = self
             .confirmed
             .iter()
             .filter(|(asked, _)| asked.is_source_of(text) || asked.has_rules_of(text));
-        asked.map(|(_, is_mine)| *is_mine).min()
+        asked.map(|(_, ownership)| *ownership).min()
     }
 
-    fn question_about(&self, code: String, text: &Text) -> Question {
-        let users = self.uses.iter().filter(|it| text.has_rules_of(&it.source.text));
-        let students = Vec::from_iter(BTreeSet::from_iter(users.map(|it| it.student)));
-        let (title, count, file) = (&text.title, students.len(), &text.file);
-        let compared = self.stand_ins(text).into_iter().next();
-        let heading = match &compared {
-            Some(own) => say!("class.ask.text.compared", file = self.label(own)),
-            None => say!("class.ask.text.checks"),
-        };
-        let mine = match text.can_grade() {
-            true => say!("class.ask.text.mine"),
-            false => say!("class.ask.text.other-exam"),
-        };
-        let not_mine = match compared {
-            Some(_) => say!("class.ask.text.use-mine"),
-            None => say!("class.ask.text.no-grade"),
-        };
-        Question {
-            code,
-            sentence: match text.origin {
-                Origin::Submitted => say!("class.ask.text.file", file, title),
-                Origin::Course | Origin::Teacher | Origin::Carried => {
-                    say!("class.ask.text.carried", title, count)
-                }
-            },
-            facts: vec![match count {
-                0 => say!("class.ask.text.unused"),
-                _ => say!("class.ask.text.used-by", count, names = students.join("; ")),
-            }],
-            changes: [vec![Change::Heading(heading)], text.changes_from(compared.as_deref())]
-                .concat(),
-            choices: vec![Choice::new(MINE, &mine), Choice::new(NOT_MINE, &not_mine)],
-            lessons: [text.id.clone()].into(),
-            may_raise_any: true,
-            ..Question::default()
+    fn users_of(&self, text: &Text) -> Users<'c> {
+        let uses = Vec::from_iter(self.uses.iter().filter(|it| text.has_rules_of(&it.source.text)));
+        Users {
+            names: uses.iter().map(|it| it.student).collect(),
+            since: uses.iter().filter_map(|it| it.begun).min_by_key(|date| date.ms),
         }
     }
 
@@ -239,16 +231,24 @@ impl<'c> TextVersions<'c> {
         all
     }
 
-    fn matched(&self, source: &Source) -> Match {
-        let (texts, edition) = self.graders_of(&source.text);
+    fn matched(&self, source: &Source, interview: &mut Interview<'_>) -> Match {
+        let own = &source.text;
+        let (texts, edition) = self.graders_of(own);
         if !texts.is_empty() {
             let edition = if edition == Edition::Same { source.edition } else { edition };
             return Match::Own(texts, edition);
         }
-        match self.verdict_on(&source.text) {
+        match self.verdict_on(own) {
             Some(None) => Match::Unconfirmed,
-            Some(Some(false)) => Match::Disowned(self.stand_ins(&source.text)),
-            Some(Some(true)) | None => Match::LacksAnswers,
+            Some(Some(Ownership::NotMine)) => Match::Disowned(self.stand_ins(own)),
+            Some(Some(Ownership::Earlier)) => Match::Earlier(self.stand_ins(own)),
+            // Only the student edition of an exam cannot grade by itself.
+            Some(Some(Ownership::Mine)) | None => {
+                match text_questions::ask_for_answers(own, &self.users_of(own), interview) {
+                    true => Match::Unconfirmed,
+                    false => Match::Disowned(Vec::new()),
+                }
+            }
         }
     }
 
@@ -261,27 +261,18 @@ impl<'c> TextVersions<'c> {
         if is_ours { BUILT_IN } else { text.version() }
     }
 
-    fn label(&self, text: &Text) -> String {
-        match text.origin {
-            Origin::Course => say!("class.text.built-in", title = text.title),
-            Origin::Carried => say!("class.text.carried", title = text.title),
-            Origin::Teacher | Origin::Submitted => {
-                say!("class.text.file", title = text.title, file = text.file)
-            }
-        }
-    }
-
     /// Sorts the exams, or the other texts, into lessons.
     fn versions(
         &self,
         is_exam: bool,
         matches: &[Match],
         interview: &mut Interview<'_>,
-        optional: &mut Vec<String>,
     ) -> Versions {
         let used = matches.iter().flat_map(|found| match found {
-            Match::Own(texts, _) | Match::Disowned(texts) => texts.as_slice(),
-            Match::Unconfirmed | Match::LacksAnswers => &[],
+            Match::Own(texts, _) | Match::Earlier(texts) | Match::Disowned(texts) => {
+                texts.as_slice()
+            }
+            Match::Unconfirmed => &[],
         });
         let used = Vec::from_iter(used.filter(|text| text.is_exam() == is_exam));
         let mut originals_first = Vec::from_iter(&self.trusted);
@@ -297,60 +288,36 @@ impl<'c> TextVersions<'c> {
             texts.into_iter().map(|(key, text)| (key.to_owned(), text)).unzip();
         let alone = Vec::from_iter(0..keys.len());
         let mut versions =
-            Versions { keys, texts, current: alone, is_open: false, has_rivals: false };
-        // An exam counts only in its own version, so an unused one changes nothing.
-        if versions.keys.len() < 2 || used < if is_exam { 2 } else { 1 } {
+            Versions { keys, texts, current: alone, is_open: false, rivals_question: None };
+        if versions.keys.len() < 2 || used == 0 {
             return versions;
         }
-        let named = self.named_current.iter().map(|text| self.version_of(text));
-        let named = BTreeSet::from_iter(named.filter_map(|key| versions.place(key)));
+        let named = self.trusted.iter().filter(|text| text.is_current);
+        let named = BTreeSet::from_iter(named.filter_map(|it| versions.place(self.version_of(it))));
         if let [current] = Vec::from_iter(named)[..] {
             versions.current.fill(current);
             return versions;
         }
-        match self.ask_for_current(&versions, interview) {
+        match text_questions::ask_for_current(&self.described(&versions), interview) {
             Some(current) => versions.current = current,
             None if used > 1 => versions.is_open = true,
             None => {
-                versions.has_rivals = true;
-                optional.extend(interview.asked.last().map(|question| question.code.clone()));
+                versions.rivals_question = interview.asked.last_mut().map(|question| {
+                    question.is_optional = true;
+                    question.code.clone()
+                });
             }
         }
         versions
     }
 
-    fn ask_for_current(
-        &self,
-        versions: &Versions,
-        interview: &mut Interview<'_>,
-    ) -> Option<Vec<usize>> {
-        let (mut members, mut question) = (Vec::new(), Question::default());
-        let first = &versions.texts[0];
-        for (place, (key, text)) in versions.keys.iter().zip(&versions.texts).enumerate() {
-            // A number would be confused with the version in the name of a file.
-            let letter = ('A'..='Z').nth(place).map_or_else(|| place.to_string(), String::from);
-            let label = say!("class.ask.version.lettered", letter, text = self.label(text));
-            let users = self.uses.iter().filter(|it| text.has_rules_of(&it.source.text));
-            let count = BTreeSet::from_iter(users.map(|it| it.student)).len();
-            question.facts.push(say!("class.ask.version.users", text = label, count));
-            question
-                .choices
-                .push(Choice::new(key, &say!("class.ask.version.current", text = label)));
-            if place > 0 {
-                question.changes.push(Change::Heading(say!("class.ask.version.compared", letter)));
-                question.changes.extend(text.changes_from(Some(first)));
-            }
-            members.push(Member { key: key.clone(), label });
-        }
-        question.sentence = say!("class.ask.version", count = members.len(), id = first.id);
-        question.lessons.insert(first.id.clone());
-        let wording = GroupWording {
-            separate: say!("class.ask.version.separate"),
-            member: |text| say!("class.ask.version.member", text),
-            alone: say!("class.ask.version.alone"),
-            joins: |text| say!("class.ask.version.joins", text),
+    fn described<'v>(&'v self, versions: &'v Versions) -> Vec<Version<'v>> {
+        let describe = |(key, text): (&'v String, &'v Arc<Text>)| {
+            let copies = self.trusted.iter().filter(|copy| self.version_of(copy) == key);
+            let hand_out = copies.filter_map(|copy| copy.hand_out).max_by_key(|it| it.number);
+            Version { key, text, hand_out, users: self.users_of(text) }
         };
-        interview.group(question, &members, &wording)
+        versions.keys.iter().zip(&versions.texts).map(describe).collect()
     }
 
     fn plan(
@@ -360,34 +327,39 @@ impl<'c> TextVersions<'c> {
         versions: [&Versions; 2],
     ) -> Result<Plan, String> {
         let own = &source.text;
-        let (texts, edition, is_disowned) = match found {
-            Match::Own(texts, edition) => (texts, edition, false),
-            Match::Disowned(texts) => (texts, Edition::Changed, true),
-            Match::Unconfirmed => return Ok(unconfirmed(own)),
-            Match::LacksAnswers => return Err(say!("class.no-exam-text", title = own.title)),
+        let (texts, edition) = match &found {
+            Match::Own(texts, edition) => (texts, *edition),
+            Match::Earlier(texts) => (texts, Edition::Same),
+            Match::Disowned(texts) => (texts, Edition::Changed),
+            Match::Unconfirmed => return Ok(Plan::unconfirmed(own)),
         };
         let first = texts.first().ok_or_else(|| say!("class.disowned", title = own.title))?;
         let versions = versions[usize::from(first.is_exam())];
         let places =
             BTreeSet::from_iter(texts.iter().filter_map(|it| versions.place(self.version_of(it))));
         let lessons = BTreeSet::from_iter(places.iter().map(|place| versions.current[*place]));
-        let Some(&lesson) = lessons.first().filter(|_| lessons.len() == 1 || versions.is_open)
-        else {
-            return Err(say!("class.ambiguous-text", title = own.title));
+        let ambiguous = || say!("class.ambiguous-text", title = own.title);
+        let lesson = lessons.first().filter(|_| lessons.len() == 1 || versions.is_open);
+        let &lesson = lesson.ok_or_else(ambiguous)?;
+        let (current, is_current) = (&versions.texts[lesson], places.contains(&lesson));
+        let is_disowned = matches!(found, Match::Disowned(_));
+        let (text, has_own_checks, mut rivals) = match found {
+            Match::Earlier(_) => (own, true, vec![current.clone()]),
+            Match::Own(..) if places.len() == 1 => {
+                (first, true, versions.rivals_of(lesson, is_current))
+            }
+            Match::Own(..) => (current, is_current, Vec::new()),
+            Match::Disowned(_) | Match::Unconfirmed => {
+                (if is_current && places.len() == 1 { first } else { current }, false, Vec::new())
+            }
         };
-        let current = &versions.texts[lesson];
-        let is_own_version = places.len() == 1 && !is_disowned;
-        let is_current = places.len() > 1 || places.contains(&lesson);
-        let text = if is_own_version || is_current && places.len() == 1 { first } else { current };
-        let rivals = match versions.has_rivals {
-            _ if text.is_exam() || !is_own_version => Vec::new(),
-            true => (0..)
-                .zip(&versions.texts)
-                .filter(|it| it.0 != lesson)
-                .map(|it| it.1.clone())
-                .collect(),
-            false => Vec::from_iter((!is_current).then(|| current.clone())),
-        };
+        let lacks_answers = !text.can_grade() && !current.has_answers_for(text);
+        let lacks_lab = text.is_exam() && !is_disowned && !has_own_checks && !text.has_lab_of(own);
+        if !versions.is_open && (lacks_answers || lacks_lab) {
+            return Err(ambiguous());
+        }
+        let has_other_lab = |rival: &mut Arc<Text>| text.is_exam() && !rival.has_lab_of(text);
+        let has_version_with_other_lab = rivals.extract_if(.., has_other_lab).count() > 0;
         Ok(Plan {
             lesson: LessonKey {
                 id: own.id.clone(),
@@ -395,28 +367,16 @@ impl<'c> TextVersions<'c> {
                 version: versions.keys[lesson].clone(),
             },
             current: current.clone(),
+            own: own.clone(),
             text: text.clone(),
+            has_own_checks,
             edition,
             is_disowned,
-            evades_exam: text.is_exam() && !own.is_exam(),
             is_undecided: versions.is_open,
             rivals,
+            rivals_question: versions.rivals_question.clone(),
+            has_version_with_other_lab,
         })
-    }
-}
-
-/// Until the teacher answers, the text has a column of its own, without grades.
-fn unconfirmed(text: &Arc<Text>) -> Plan {
-    let version = text.version().to_owned();
-    Plan {
-        lesson: LessonKey { id: text.id.clone(), is_exam: text.is_exam(), version },
-        current: text.clone(),
-        text: text.clone(),
-        edition: Edition::Unchecked,
-        is_disowned: false,
-        evades_exam: false,
-        is_undecided: true,
-        rivals: Vec::new(),
     }
 }
 
@@ -428,12 +388,21 @@ struct Versions {
     current: Vec<usize>,
     /// The class used several, and the teacher has not said how they belong together.
     is_open: bool,
-    /// The class used one, and any of the others may be its correction.
-    has_rivals: bool,
+    /// The class used one, and this open question asks whether another is its correction.
+    rivals_question: Option<String>,
 }
 
 impl Versions {
     fn place(&self, key: &str) -> Option<usize> {
         self.keys.iter().position(|own| own == key)
+    }
+
+    /// The rivals of a work in the lesson whose current version has this place.
+    fn rivals_of(&self, lesson: usize, is_current: bool) -> Vec<Arc<Text>> {
+        let is_rival = |place: &usize| match self.rivals_question {
+            Some(_) => *place != lesson,
+            None => *place == lesson && !is_current,
+        };
+        (0..self.texts.len()).filter(is_rival).map(|place| self.texts[place].clone()).collect()
     }
 }

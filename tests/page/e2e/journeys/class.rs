@@ -3,6 +3,7 @@
 use crate::{open, run};
 use anyhow::{Result, ensure};
 use e2e::Journey;
+use e2e::key::ENTER;
 use serde_json::json;
 use std::fs;
 use std::path::Path;
@@ -13,7 +14,7 @@ const LESSON: &str = "---\nid: aula\ntitle: Três nós\ncluster: 1 manager, 2 wo
 
 fn work(name: &str, text: &str, line: &str) -> String {
     let act = json!({"t": 30_000_000, "d": {"i": {"Line": {"machine": "node1", "line": line}}}});
-    let head = json!({"seed": 1, "text": text});
+    let head = json!({"seed": name.len(), "text": text});
     json!({"enxame": 2, "lesson": "a.md", "head": head, "acts": [act], "now": 31_000_000,
         "name": name})
     .to_string()
@@ -45,9 +46,12 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.wait_for_text(".class", "c.json: arquivo cortado")?;
     journey.wait_for_text(".class [role=status]", "Perguntas a responder: 2")?;
     journey.choose_own_lessons(&[("aula.md", LESSON)])?;
+    journey.wait_for_text(".question[data-open=true]", "muda o que se confere em «Liste»")?;
+    ensure!(!journey.text(".question[data-open=true]")?.contains("docker ps"), "code is shown");
+    journey.press(".question[data-open=true] summary")?;
     journey.wait_for_text(".question[data-open=true] ins", "+ ran \"docker ps\"")?;
     journey.wait_for_text("[data-student=Beto]", "?")?;
-    ensure!(!journey.has("[data-class=moodle], [aria-pressed=true][data-choice]")?, "no question");
+    ensure!(!journey.has("[aria-pressed=true][data-choice]")?, "no question");
     journey.screenshot("grading-question", 1366, 650)?;
     journey.screenshot("grading-question-phone", 360, 640)?;
     journey.viewport(1366, 768)?;
@@ -64,8 +68,8 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     let with_key = ana.replace("\"name\":\"Ana\"", "\"name\":\"Davi\",\"key\":\"26\"");
     let [own, copy] = ["Davi_1", "Eva_2"].map(|who| format!("{who}_assignsubmission_file_a.json"));
     journey.drop_on("body", &[(&own, &with_key), (&copy, &with_key)])?;
-    journey.press(".question[data-open=true] [data-choice=copy]")?;
-    journey.wait_for_text(".class", "a pasta é de «Eva»")?;
+    journey.press(".question[data-open=true] [data-choice=copied]")?;
+    journey.wait_for_text("[data-student=Eva]", "0,0 ✎")?;
     journey.export_for_moodle("100")?;
     journey.wait_for_text("[data-notice]", "como-importar.txt")?;
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("moodle-sheets");
@@ -79,8 +83,32 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.choose_own_lessons(&[("aula.md", LESSON)])?;
     journey.drop_on("body", &[("b.json", &beto)])?;
     journey.wait_for_text("[data-student=Beto]", "0,0")?;
+    a_grade_is_typed_and_undone(&journey)?;
 
     journey.click("[data-class=close]")?;
     journey.see("#prompt:focus")?;
     journey.wait_for_text("[role=log]", "6 compose.yml")
+}
+
+fn a_grade_is_typed_and_undone(journey: &Journey) -> Result<()> {
+    journey.press("[data-open-work]")?;
+    journey.press("[data-part=type] summary")?;
+    journey.type_into("[name=mark]", &format!("7,5{ENTER}"))?;
+    journey.wait_for_text(".attempts [role=alert]", "motivo")?;
+    journey.type_into("[name=reason]", &format!("<b>oral{ENTER}"))?;
+    journey.wait_for_text("[data-student=Beto]", "7,5 ✎")?;
+    journey.wait_for_text("[data-student=Beto]", "(<b>oral)")?;
+    journey.screenshot("grading-decision-phone", 360, 640)?;
+    journey.screenshot("grading-decision", 1366, 650)?;
+    let barriers = journey.barriers()?;
+    ensure!(barriers.is_empty(), "{barriers:?}");
+    journey.script("delete window.offered", &json!([]))?;
+    journey.press("[data-part=decisions] summary")?;
+    journey.press("[data-class=decisions]")?;
+    let saved = journey.offered_text()?;
+    ensure!(saved.contains("<b>oral") && !saved.contains("Beto"), "{saved}");
+    journey.press("[data-class=undo]")?;
+    journey.wait_for_text("[data-student=Beto]", "0,0")?;
+    journey.choose_files("decisions", &[("d.json", &saved)])?;
+    journey.wait_for_text("[data-student=Beto]", "7,5 ✎")
 }

@@ -48,7 +48,7 @@ impl App {
             }
             Screen::Gate => gate(language, &learning.gate, &self.student_for_forms(), &to.learning),
             Screen::Class => {
-                deferred::run(|| class_pane(language, &teaching.counted, &to.teaching))
+                deferred::run(|| class_pane(language, &teaching.class.counted, &to.teaching))
             }
             Screen::Certificate => deferred::run(|| self.certificate()),
         }

@@ -5,8 +5,11 @@ mod screen;
 
 pub(crate) use screen::CertificateScreen;
 
-use crate::lessons::own_course;
+use crate::lessons::own_course::{self, Own};
 use crate::shared::{Effect, Intent, Screen, Shared, set};
+use grading::OwnFile;
+use lesson::Course;
+use lesson::format::course::FILE;
 use lesson::work::Student;
 use wire::files::Read;
 use wire::{ClassInput, Counted, Form, Purpose, ToWorker};
@@ -53,9 +56,8 @@ impl State {
             }
             Action::Gathered(file) => {
                 self.work_file = file.clone().into();
-                let own = own_course::get().into_iter().flat_map(|own| &own.lessons);
                 vec![Effect::Workbench(ToWorker::Certify(ClassInput {
-                    own: own.map(|(listed, text)| Read::of_text(listed.file, text)).collect(),
+                    own: own_course::get().map(files_of).unwrap_or_default(),
                     submissions: vec![Read::of_text("enxame.json", &file)],
                     ..ClassInput::default()
                 }))]
@@ -63,4 +65,13 @@ impl State {
             Action::Counted(counted) => set(&mut self.counted, counted),
         }
     }
+}
+
+/// A teacher's lessons, and a course that lists them by the names under which they are kept.
+fn files_of(own: &Own) -> Vec<OwnFile> {
+    let heading = format!("# {0}\n\n## {0}\n", own.course.title);
+    let course =
+        own.course.lessons().fold(heading, |text, file| Course::listing(&text, file, file));
+    let lessons = own.lessons.iter().map(|(listed, text)| OwnFile::new(listed.file, text));
+    lessons.chain([OwnFile::new(FILE, &course)]).collect()
 }

@@ -9,9 +9,10 @@ use crate::storage::{self, Slot};
 use crate::teaching::building::Building;
 use crate::teaching::hand_out::{Dialog, Own};
 use crate::{lessons, teaching};
+use grading::{Decisions, OwnFile, Role};
 use lesson::{Lesson, Mode};
 use locale::{Language, say};
-use wire::files::Read;
+use web_common::browser::now;
 use wire::hand_out::HandOut;
 use wire::{ClassInput, ToWorker};
 
@@ -37,7 +38,8 @@ impl Effects {
             HandOut::Refused(errors) => Dialog::Refused(errors),
             HandOut::Ready(lesson) => {
                 let is_exam = lesson.as_written.mode == Mode::Exam;
-                let receipt = if is_exam { None } else { handed_out::keep(&lesson.text) };
+                let receipt =
+                    if is_exam { None } else { handed_out::keep(&lesson.text, Some(now())) };
                 Dialog::Own(Box::new(Own {
                     lesson: *lesson,
                     base: location::base(),
@@ -60,7 +62,7 @@ impl Effects {
     pub(super) fn keep_versions(&mut self, texts: &[String]) {
         let mut unkept = Vec::new();
         for text in texts {
-            match handed_out::keep(text) {
+            match handed_out::keep(text, Some(now())) {
                 Some(receipt) => unkept.extend(evicted_files(&receipt)),
                 None => unkept.push(Lesson::header(text).id),
             }
@@ -71,13 +73,21 @@ impl Effects {
         }
     }
 
+    /// The storage may have changed since the last input, also in another tab.
     pub(super) fn grade(&mut self, mut input: ClassInput) {
-        storage::answers::keep(&input.answers);
-        if input.is_new_class {
-            input.own.extend(files_to_grade());
-            input.answers = storage::answers::all();
-        }
+        input.own.splice(..0, files_to_grade());
+        input.decisions = storage::decisions::all();
+        input.decisions.merge(self.unkept_decisions.clone());
         self.link.give(ToWorker::Count(input));
+    }
+
+    pub(super) fn keep_decisions(&mut self, newer: Decisions) {
+        self.unkept_decisions.merge(newer);
+        if storage::decisions::keep(self.unkept_decisions.clone()) {
+            self.unkept_decisions = Decisions::default();
+        } else {
+            self.out.push(Action::Notice(Notice::plain(say!("files.decisions.unkept"))));
+        }
     }
 
     fn show_dialog(&mut self, dialog: Dialog) {
@@ -94,8 +104,12 @@ fn evicted_files(receipt: &Receipt) -> impl Iterator<Item = String> {
     receipt.evicted.iter().map(file_of)
 }
 
-/// The handed-out lessons as the teacher's own files among those of a class.
-fn files_to_grade() -> Vec<Read> {
-    let all = handed_out::all();
-    all.iter().map(|version| Read::of_text(&file_of(version), &version.text)).collect()
+/// The handed-out lessons as the teacher's own files, the oldest first.
+fn files_to_grade() -> Vec<OwnFile> {
+    let file = |version: HandedOut| OwnFile {
+        path: file_of(&version),
+        role: Role::HandedOut(grading::HandOut { number: version.number, date: version.date }),
+        text: Ok(version.text),
+    };
+    handed_out::all().into_iter().rev().map(file).collect()
 }

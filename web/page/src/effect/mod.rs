@@ -44,6 +44,7 @@ use crate::storage::starting::Starting;
 use crate::storage::{self, Attempts, Open, Pieces, Save, Slot};
 use crate::teaching::building::Build;
 use crate::teaching::draft::Write;
+use crate::teaching::open_class::Grade;
 use crate::teaching::recording::Record;
 use crate::teaching::{self, writer};
 use crate::{certificate, learning, lessons, rehearsing, terminal};
@@ -236,6 +237,7 @@ impl Effects {
             Effect::ForgetExams => storage::handed_out::forget_exams(),
             Effect::HandOutOpenLesson => deferred::run(|| self.hand_out_open_lesson()),
             Effect::Count(input) => deferred::run(|| self.grade(input)),
+            Effect::KeepDecisions(newer) => deferred::run(|| self.keep_decisions(newer)),
             Effect::Rehearse(stack) => {
                 let asked = wire::rehearsing::Asked::FromLab { stack, slot: self.slot().key() };
                 self.link.give(ToWorker::Rehearse(asked));
@@ -323,7 +325,9 @@ impl Effects {
                 Action::Certify(certificate::Action::Counted(counted))
             }
             FromWorker::Notice(notice) => Action::Notice(notice.into()),
-            FromWorker::Counted(counted) => Action::Teach(teaching::Action::Counted(counted)),
+            FromWorker::Counted(counted) => {
+                Action::Teach(teaching::Action::Grade(Grade::Heard(counted)))
+            }
             FromWorker::Draft(file, text) => write(Write::Text(file, text.into())),
             FromWorker::StepAdded(text, place) => write(Write::StepAdded(text, place)),
             FromWorker::Recorded(Recorded::Keep(text)) => return self.keep_recording(&text),

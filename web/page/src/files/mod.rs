@@ -9,6 +9,7 @@ pub(crate) mod read;
 use crate::shared::{DropTarget, Intent, LabCommand, Notice, Screen, WorkCommand};
 use crate::state::Action;
 use crate::teaching::building::Build;
+use crate::teaching::open_class::Grade;
 use crate::teaching::recording::Record;
 use crate::{rehearsing, teaching};
 use authoring::file_import::is_zip_of_repository;
@@ -17,7 +18,6 @@ use lesson::format::attached::{attach, missing_figures};
 use lesson::format::bundle::file_name;
 use lesson::format::encoding::{document, is_binary};
 use lesson::format::saved::is_lesson;
-use wire::ClassInput;
 use wire::files::{FOR_MACHINE, Read, Told, figures, refused};
 use wire::recording::Asked;
 
@@ -58,13 +58,14 @@ pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
         DropTarget::Course => return vec![to_course(files)],
         DropTarget::Class => None,
         DropTarget::OwnLessons => {
-            let own = files.into_iter().map(named_as_lesson).collect();
-            let input = ClassInput { own, ..ClassInput::default() };
-            return vec![Action::Teach(teaching::Action::Count(input))];
+            return vec![to_class(Grade::OwnFiles(
+                files.into_iter().map(named_as_lesson).collect(),
+            ))];
         }
+        DropTarget::Decisions => return vec![to_class(Grade::DecisionFiles(files))],
         DropTarget::Rehearsal => return vec![Action::Rehearse(rehearsing::Action::Files(files))],
     };
-    let mut files: Vec<Read> = files.into_iter().map(named_as_lesson).collect();
+    let files: Vec<Read> = files.into_iter().map(named_as_lesson).collect();
     let several = files.len() > 1 || files.iter().any(Read::in_folder);
     // An archive that is dropped beside all machines is a class, unless it is a repository.
     let is_beside = machine.as_ref().is_some_and(String::is_empty);
@@ -80,16 +81,17 @@ pub(crate) fn sort_out(target: DropTarget, files: Vec<Read>) -> Vec<Action> {
         }
         Some(machine) if !is_class => open_or_put(machine, files, is_recording),
         machine => {
-            files.retain(|file| !file.in_folder() || is_visible(&file.path));
-            if files.is_empty() {
+            if files.iter().all(|file| file.in_folder() && !is_visible(&file.path)) {
                 return vec![Action::Notice(wire::Notice::Files(Told::Nothing).into())];
             }
-            let is_new_class = machine.is_some();
-            let input = ClassInput { is_new_class, submissions: files, ..ClassInput::default() };
-            let count = teaching::Action::Count(input);
-            vec![Action::Page(Intent::Screen(Screen::Class)), Action::Teach(count)]
+            let grade = Grade::Submissions { files, is_new_class: machine.is_some() };
+            vec![Action::Page(Intent::Screen(Screen::Class)), to_class(grade)]
         }
     }
+}
+
+const fn to_class(grade: Grade) -> Action {
+    Action::Teach(teaching::Action::Grade(grade))
 }
 
 fn to_course(mut files: Vec<Read>) -> Action {

@@ -78,6 +78,8 @@ pub(crate) enum Effect {
     HandOutOpenLesson,
     /// A class is to be graded, with the lessons and the answers that this browser has kept.
     Count(wire::ClassInput),
+    /// The browser is to remember these decisions of a teacher.
+    KeepDecisions(grading::Decisions),
     /// The open lab's stack with this name is to be rehearsed.
     Rehearse(String),
     /// The form and the report of the rehearsal are to outlast a reload of this tab.

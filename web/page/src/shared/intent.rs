@@ -106,6 +106,8 @@ pub(crate) enum DropTarget {
     Class,
     /// The teacher's own lessons, which grade that class.
     OwnLessons,
+    /// They hold the teacher's decisions in grading.
+    Decisions,
     /// The course that is being made.
     Course,
     /// The rehearsal of a stack file.

@@ -5,7 +5,7 @@
 use super::{json, set_setting, setting};
 use lesson::Lesson;
 use lesson::format::attached;
-use lesson::work::edition;
+use lesson::work::{Date, edition};
 use serde::{Deserialize, Serialize};
 
 const SETTING: &str = "handed-out";
@@ -18,6 +18,9 @@ pub(crate) struct HandedOut {
     pub(crate) text: String,
     /// Counts the texts with its `id` from 1.
     pub(crate) number: u32,
+    /// When it was first handed out. Releases up to 1.4 kept no date.
+    #[serde(default)]
+    pub(crate) date: Option<Date>,
     /// The teacher has chosen to give its lesson out without solutions.
     #[serde(default)]
     is_homework: bool,
@@ -47,15 +50,16 @@ pub(crate) fn all() -> Vec<HandedOut> {
 }
 
 /// Keeps a text. If there is no room for it, nothing changes.
-pub(crate) fn keep(text: &str) -> Option<Receipt> {
+pub(crate) fn keep(text: &str, now: Option<Date>) -> Option<Receipt> {
     let (mut all, Lesson { id, title, .. }) = (all(), Lesson::header(text));
     let is_homework = all.iter().any(|other| other.is_homework && other.id() == id);
     let known = all.extract_if(.., |known| edition(&known.text) == edition(text)).next();
     let latest = || all.iter().filter(|other| other.id() == id).map(|other| other.number).max();
+    let date = known.as_ref().map_or(now, |known| known.date);
     let number = known.map_or_else(|| latest().unwrap_or(0) + 1, |known| known.number);
     let previous = all.iter().find(|other| other.number + 1 == number && other.id() == id);
     let former_title = previous.map(|it| Lesson::header(&it.text).title).filter(|it| *it != title);
-    all.insert(0, HandedOut { text: text.to_owned(), number, is_homework });
+    all.insert(0, HandedOut { text: text.to_owned(), number, date, is_homework });
     // Figures are most of a large lesson, and grading needs none.
     for kept in &mut all {
         kept.text.truncate(attached::split(&kept.text).0.len());

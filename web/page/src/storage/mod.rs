@@ -8,6 +8,7 @@
 //! | `rule` | which attempts at a lesson stay, and which one counts; it is pure |
 //! | `attempts` | one student's attempts at one lesson, as they are stored |
 //! | `arrivals` | which attempt a lesson from outside opens, and whose a work from outside is |
+//! | `decisions` | what a teacher has decided in grading |
 //! | `drafts` | the lesson that is being written, and those that it has replaced |
 //! | `exams` | who may go on with an exam that was begun here |
 //! | `handed_out` | the lessons that a teacher has handed out here |
@@ -22,9 +23,9 @@
 //! **Invariant:** the page may end at any write. So an attempt is never overwritten by a worse one:
 //! that one gets a slot of its own, and only the rule or the student removes the other.
 
-pub(crate) mod answers;
 pub(crate) mod arrivals;
 pub(crate) mod attempts;
+pub(crate) mod decisions;
 #[cfg_attr(all(test, not(target_arch = "wasm32")), path = "terms/device.rs")]
 mod device;
 pub(crate) mod drafts;

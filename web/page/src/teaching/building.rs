@@ -4,7 +4,7 @@
 
 use crate::shared::{Effect, Intent, Screen, Shared, and};
 use authoring::identity::Label;
-use grading::has_ending;
+use grading::{OwnFile, has_ending};
 use lesson::format::attached::{attach, is_figure, joined, split};
 use lesson::format::bundle::{Bundle, file_name};
 use lesson::format::course::FILE;
@@ -80,9 +80,9 @@ impl Building {
     }
 
     /// Her course and her lessons as files, in which a class is graded.
-    pub(crate) fn files(&self) -> impl Iterator<Item = Read> {
-        let course = Some(Read::of_text(FILE, &self.own.course)).filter(|it| it.size() > 0);
-        self.own.lessons.iter().map(|(file, text)| Read::of_text(file, text)).chain(course)
+    pub(crate) fn files(&self) -> impl Iterator<Item = OwnFile> {
+        let course = (!self.own.course.is_empty()).then(|| OwnFile::new(FILE, &self.own.course));
+        self.own.lessons.iter().map(|(file, text)| OwnFile::new(file, text)).chain(course)
     }
 
     /// Lists a lesson, unless the course has it.

@@ -227,6 +227,9 @@ fn for_grading(
     html! {
         <>
             <p>{ sentence }</p>
+            if edition.mode == Mode::Exam {
+                <p>{ text!(language => "page.hand-out.shared-computers") }</p>
+            }
             if !own.evicted.is_empty() {
                 <p><b>{ say!(language => "page.hand-out.evicted",
                     files = own.evicted.join(", ")) }</b></p>

@@ -6,6 +6,7 @@ pub(crate) mod building;
 mod class;
 pub(crate) mod draft;
 pub(crate) mod hand_out;
+pub(crate) mod open_class;
 mod recorder;
 pub(crate) mod recording;
 mod teachers;
@@ -16,14 +17,15 @@ pub(crate) use class::class_pane;
 pub(crate) use recorder::recorder_pane;
 pub(crate) use teachers::teachers;
 
-use crate::shared::{Effect, Intent, LabCommand, Notice, Shared, set, slot_of_file};
+use crate::shared::{Effect, Intent, LabCommand, Shared, slot_of_file};
 use building::{Build, Building};
 use draft::{Draft, Write};
 use hand_out::Dialog;
 use locale::{Text, text};
+use open_class::{Grade, OpenClass};
 use recording::{Record, Recorder};
+use wire::ValidationState;
 use wire::recording::Asked;
-use wire::{ClassInput, Counted, Export, ToWorker, ValidationState};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -31,7 +33,7 @@ pub(crate) struct State {
     /// The editor and the recorder share a pane, so only one of them is there at a time.
     pub(crate) recorder: Option<Recorder>,
     pub(crate) building: Building,
-    pub(crate) counted: Counted,
+    pub(crate) class: OpenClass,
     pub(crate) dialog: Option<Dialog>,
 }
 
@@ -45,11 +47,8 @@ pub(crate) enum Action {
     RecordDraft,
     /// Something happens to the course that is being made.
     Build(Build),
-    /// Files or answers are added to the class that is being graded.
-    Count(ClassInput),
-    Counted(Counted),
-    ClearClass,
-    Export(Export),
+    /// Something happens to the class that is being graded.
+    Grade(Grade),
     /// The dialog that hands a lesson out opens or closes.
     Dialog(Option<Dialog>),
     ToggleHomework,
@@ -64,10 +63,6 @@ impl State {
     }
 
     fn follow(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
-        if matches!(action, Action::Count(_) | Action::ClearClass | Action::Export(_)) {
-            // The advice for an earlier download no longer applies.
-            shared.notices.retain(|it| !matches!(it, Notice::Common(wire::Notice::Plain(_))));
-        }
         match action {
             Action::Write(write) => {
                 let left = self.recorder.take_if(|_| matches!(write, Write::Text(..)));
@@ -88,22 +83,12 @@ impl State {
                 recording::reduce(&mut self.recorder, shared, record)
             }
             Action::Build(build) => building::reduce(&mut self.building, shared, build),
-            Action::Count(mut input) => {
-                input.is_new_class |= self.counted == Counted::Nothing;
-                if input.is_new_class {
-                    input.own.extend(self.building.files());
-                    self.counted = Counted::Running(0, 0);
-                }
-                vec![Effect::Count(input)]
+            Action::Grade(grade) => self.class.reduce(shared, &self.building, grade),
+            Action::Dialog(dialog) => {
+                self.dialog = dialog;
+                // The dialog may have kept a new version while the gradebook was on the screen.
+                self.class.reduce(shared, &self.building, Grade::Refresh)
             }
-            Action::ClearClass => {
-                self.counted = Counted::Nothing;
-                let nobody = ClassInput { is_new_class: true, ..ClassInput::default() };
-                vec![Effect::Workbench(ToWorker::Count(nobody))]
-            }
-            Action::Counted(_) if self.counted == Counted::Nothing => Vec::new(),
-            Action::Counted(counted) => set(&mut self.counted, counted),
-            Action::Dialog(dialog) => set(&mut self.dialog, dialog),
             Action::ToggleHomework => {
                 let Some(Dialog::Own(own)) = &mut self.dialog else { return Vec::new() };
                 own.is_homework = !own.is_homework;
@@ -112,7 +97,6 @@ impl State {
                     is_homework: own.is_homework,
                 }]
             }
-            Action::Export(export) => vec![Effect::Workbench(ToWorker::Export(export))],
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
     }
@@ -170,7 +154,7 @@ impl State {
 
     /// The worker is ended, and with it a count or a validation that was under way.
     pub(crate) fn break_off(&mut self) {
-        self.counted = Counted::Nothing;
+        self.class = OpenClass::default();
         // The new worker gets the recording when its pane opens again.
         self.leave_lab(&LabCommand::BreakOff);
         self.draft.iter_mut().for_each(|draft| draft.validation = ValidationState::None);

@@ -112,7 +112,7 @@ pub(crate) fn on_submit<A: 'static>(
 }
 
 /// The text in a field of the form that was submitted.
-fn field(event: &SubmitEvent, selector: &str) -> String {
+pub(crate) fn field(event: &SubmitEvent, selector: &str) -> String {
     let field = event.target_unchecked_into::<Element>().query_selector(selector).ok().flatten();
     let field = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
     field.map(|field| field.value()).unwrap_or_default()
@@ -132,6 +132,7 @@ pub(crate) fn chooser(
         DropTarget::Recorder(_) => "recorder",
         DropTarget::Class => "class",
         DropTarget::OwnLessons => "own-lessons",
+        DropTarget::Decisions => "decisions",
         DropTarget::Course => "course",
         DropTarget::Rehearsal => "stack",
     };

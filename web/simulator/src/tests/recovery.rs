@@ -1,7 +1,7 @@
 //! The search for a recovery runs only when the page has time for it, and "Mostre-me" heeds it.
 
 use super::Page;
-use grading::Class;
+use grading::{Class, OwnFile};
 use lesson::Work;
 use lesson::format::markdown::plain_blocks;
 use lesson::work::Head;
@@ -112,7 +112,7 @@ fn the_inputs_that_going_back_repeats_reopen_and_are_graded_alike() {
     assert_eq!((before.inputs(), before.passed_at()), (after.inputs(), after.passed_at()));
     let mut class = Class::default();
     class.add("work.json", Ok(page.worker.lab.work().to_text().as_bytes()));
-    class.add_own("x.md", Ok(LESSON.as_bytes()));
+    class.set_own_files(vec![OwnFile::new("x.md", LESSON)]);
     let graded = class.report(&|_| None).rows.remove(0).graded.unwrap();
     assert_eq!((graded.passed(), graded.remarks), (1, Vec::new()));
 }

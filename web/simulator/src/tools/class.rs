@@ -3,7 +3,7 @@
 use crate::host;
 use authoring::archive;
 use gloo_timers::future::TimeoutFuture;
-use grading::{Class, Decimal, MoodleSheet, Report};
+use grading::{Class, Decimal, Maximum, MoodleSheet, Report};
 use locale::{say, text};
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, VecDeque};
@@ -31,12 +31,16 @@ struct Grading {
     class: RefCell<Class>,
     /// The submissions that the class has not read yet.
     unread: RefCell<VecDeque<Read>>,
-    /// The path and a hash of each submission.
-    known: RefCell<Vec<(String, u64)>>,
+    /// The hashes of the submissions that came under each path.
+    known: RefCell<BTreeMap<String, Vec<u64>>>,
+    /// The last input, without its submissions.
+    settings: RefCell<Option<ClassInput>>,
     /// Counts the runs. One that finds another number here has been replaced.
     run: Cell<u32>,
-    /// The result of the last run that came to its end.
-    report: RefCell<support::Rc<Report>>,
+    /// None while a run is under way.
+    report: RefCell<Option<support::Rc<Report>>>,
+    /// The files that wait for that run, so that none has outdated grades.
+    exports: RefCell<Vec<Export>>,
 }
 
 impl Folder {
@@ -52,25 +56,30 @@ impl Folder {
         self.certificate.start(input, FromWorker::Certified);
     }
 
-    /// Offers a file about the class that was graded.
-    pub(crate) fn export(&self, export: &Export) -> Vec<FromWorker> {
-        let report = self.class.report.borrow();
-        let (name, text) = match export {
-            Export::Works(decimal) => {
-                (say!("page.file.class"), report.csv(decimal.unwrap_or_else(Decimal::usual)))
-            }
-            Export::Certificates(today) => {
-                (say!("page.file.certificates"), report.certificates(today).unwrap_or_default())
-            }
-            Export::Moodle(maximum) => {
-                return match maximum.parse() {
-                    Ok(maximum) => offer_grades(report.moodle_sheets(maximum)),
-                    Err(why) => vec![FromWorker::Notice(Notice::Plain(why))],
-                };
-            }
-        };
-        vec![FromWorker::Download(name, text)]
+    /// Offers a file about the class, as soon as that is graded.
+    pub(crate) fn export(&self, export: Export) {
+        self.class.exports.borrow_mut().push(export);
+        self.class.offer_exports();
     }
+}
+
+fn offer(report: &Report, export: &Export) -> Vec<FromWorker> {
+    let (name, text) = match export {
+        Export::Works(decimal) => {
+            (say!("page.file.class"), report.csv(decimal.unwrap_or_else(Decimal::usual)))
+        }
+        Export::Certificates(today) => {
+            (say!("page.file.certificates"), report.certificates(today).unwrap_or_default())
+        }
+        Export::Decisions => (say!("page.file.decisions"), report.decisions.to_text()),
+        Export::Moodle(maximum) => {
+            return match maximum.parse() {
+                Ok(maximum) => offer_grades(report, maximum),
+                Err(why) => vec![FromWorker::Notice(Notice::Plain(why))],
+            };
+        }
+    };
+    vec![FromWorker::Download(name, text)]
 }
 
 fn bytes_of(file: &Read) -> Result<&[u8], &str> {
@@ -82,12 +91,25 @@ impl Grading {
         self.run.update(|run| run + 1);
     }
 
-    fn start(self: &Rc<Self>, input: ClassInput, news: fn(Counted) -> FromWorker) {
+    fn offer_exports(&self) {
+        let Some(report) = self.report.borrow().clone() else { return };
+        self.exports.take().iter().flat_map(|export| offer(&report, export)).for_each(host::tell);
+    }
+
+    fn start(self: &Rc<Self>, mut input: ClassInput, news: fn(Counted) -> FromWorker) {
+        let submissions = std::mem::take(&mut input.submissions);
+        input.is_new_class = false;
+        if submissions.is_empty() && self.settings.borrow().as_ref() == Some(&input) {
+            return;
+        }
         self.stop();
+        self.report.take();
+        self.settings.replace(Some(input.clone()));
         let mut class = self.class.borrow_mut();
-        input.own.iter().for_each(|file| class.add_own(&file.path, bytes_of(file)));
-        input.answers.iter().for_each(|(code, choice)| class.answer(code, choice));
-        let files = input.submissions.into_iter().filter_map(|file| self.with_own_path(file));
+        class.set_own_files(input.own);
+        class.set_decisions(input.decisions);
+        class.set_certificate(input.certificate);
+        let files = submissions.into_iter().filter_map(|file| self.with_own_path(file));
         self.unread.borrow_mut().extend(files);
         spawn_local(self.clone().grade(self.run.get(), news));
     }
@@ -95,12 +117,13 @@ impl Grading {
     /// None for a file that was given before. Two students may hand in files of one name.
     fn with_own_path(&self, mut file: Read) -> Option<Read> {
         let mut known = self.known.borrow_mut();
-        let print = (file.path.clone(), support::fnv(bytes_of(&file).unwrap_or_default()));
-        if known.contains(&print) {
+        let hashes = known.entry(file.path.clone()).or_default();
+        let hash = support::fnv(bytes_of(&file).unwrap_or_default());
+        if hashes.contains(&hash) {
             return None;
         }
-        let number = known.iter().filter(|(path, _)| *path == file.path).count() + 1;
-        known.push(print);
+        hashes.push(hash);
+        let number = hashes.len();
         if number > 1 {
             file.path = match file.path.rsplit_once('.') {
                 Some((stem, ending)) => format!("{stem} ({number}).{ending}"),
@@ -154,40 +177,37 @@ impl Grading {
         let course = |file: &str| texts.get(file).cloned();
         if self.in_pieces(run, news, || self.class.borrow_mut().step(&course)).await {
             let report = support::Rc::new(self.class.borrow_mut().report(&course));
-            self.report.replace(report.clone());
+            self.report.replace(Some(report.clone()));
             host::tell(news(Counted::Done(report)));
+            self.offer_exports();
         }
     }
 }
 
 /// Several sheets go into one archive, so that one click is one download.
-fn offer_grades(sheets: Vec<MoodleSheet>) -> Vec<FromWorker> {
-    let name = text!("page.file.grades").read();
-    let tell = |text| FromWorker::Notice(Notice::Plain(text));
-    match sheets.as_slice() {
-        [] => return vec![tell(say!("class.moodle.none"))],
+fn offer_grades(report: &Report, maximum: Maximum) -> Vec<FromWorker> {
+    let (sheets, name) = (report.moodle_sheets(maximum), text!("page.file.grades").read());
+    let mut advice = report.moodle_advice(&sheets);
+    let download = match sheets.as_slice() {
+        [] => None,
         [only] => {
-            return vec![
-                FromWorker::Download(name.to_owned(), only.csv.clone()),
-                tell(only.advice()),
-            ];
+            advice.push(only.advice());
+            Some(FromWorker::Download(name.to_owned(), only.csv.clone()))
         }
-        _ => {}
-    }
-    let guide = say!("page.file.how-to-import");
-    let several = say!("class.moodle.several", count = sheets.len());
-    let (mut advice, mut files) = (several.clone(), Vec::new());
-    for sheet in sheets {
-        let file = sheet.file_beside(name);
-        advice += &format!("\r\n\r\n{file}: {}", sheet.advice());
-        files.push((file, sheet.csv.into_bytes()));
-    }
-    files.push((guide.clone(), advice.into_bytes()));
-    match archive::pack(&files) {
-        Ok(bytes) => vec![
-            FromWorker::Archive(say!("page.file.all-grades"), bytes),
-            tell(format!("{several} {}", say!("files.moodle.guide", file = guide))),
-        ],
-        Err(why) => vec![FromWorker::Notice(refused(name, &why))],
-    }
+        several => {
+            let guide = say!("page.file.how-to-import");
+            let (mut lines, mut files) = (advice.clone(), Vec::new());
+            for (file, sheet) in MoodleSheet::file_names(several, name).into_iter().zip(several) {
+                lines.push(format!("{file}: {}", sheet.advice()));
+                files.push((file, sheet.csv.clone().into_bytes()));
+            }
+            advice.push(say!("files.moodle.guide", file = guide));
+            files.push((guide, lines.join("\r\n\r\n").into_bytes()));
+            match archive::pack(&files) {
+                Ok(bytes) => Some(FromWorker::Archive(say!("page.file.all-grades"), bytes)),
+                Err(why) => return vec![FromWorker::Notice(refused(name, &why))],
+            }
+        }
+    };
+    download.into_iter().chain([FromWorker::Notice(Notice::Plain(advice.join(" ")))]).collect()
 }

@@ -58,10 +58,11 @@ fn lesson_text(steps: usize, cluster: &str, introduction: &str) -> String {
 fn work(lesson: Option<&str>, lines: &[String], student: usize) -> String {
     let act = |(number, line): (usize, &String)| {
         let input = json!({"Line": {"machine": "node1", "line": line}});
-        json!({"t": number * PAUSE_US, "d": {"i": input}})
+        // Students with the same instants and seed would be taken for copiers.
+        json!({"t": number * PAUSE_US + student * 2000, "d": {"i": input}})
     };
     let (file, head) = match lesson {
-        Some(text) => ("lesson.md", json!({"seed": 3, "text": text})),
+        Some(text) => ("lesson.md", json!({"seed": 3 + student, "text": text})),
         None => ("", json!({"seed": 3, "free": [1, 4]})),
     };
     let work = json!({

@@ -102,15 +102,14 @@ impl Pupil {
                 .filter(|row| row.file.contains(self.folder.trim_end_matches("file/"))),
         );
         assert!(!rows.is_empty(), "class {seed} lacks {}", self.folder);
-        // Three commands at the same instants show a copy by themselves.
-        let copied = if self.work.inputs.len() < 3 { "mesmo sorteio" } else { "mesmos comandos" };
         for row in rows {
             let said = row.remarks.join("; ");
             let is_right = match self.conduct {
                 Conduct::Punctual => said.is_empty(),
                 Conduct::Late => row.remarks.len() == 1 && said.contains("7 min depois"),
-                Conduct::Copies => said.contains("a pasta é de") && said.contains(copied),
-                Conduct::CopiesAndSigns => said.starts_with(copied),
+                Conduct::Copies | Conduct::CopiesAndSigns => {
+                    said.is_empty() && row.notes.concat().contains("mesmo trabalho de")
+                }
                 Conduct::Unreadable => row.graded.is_err(),
             };
             assert!(is_right, "class {seed}, {}, {:?}: {said}", row.file, self.conduct);
@@ -137,7 +136,10 @@ fn downloaded(files: &[File], dice: &mut Dice) -> Report {
     loose.push(("turma.zip".into(), dice.pick(&System::ALL).pack(&packed)));
     dice.shuffle(&mut loose);
     // Work in the first version passes nothing in the second, so each keeps its own grade.
-    answered(class_of(&[], &loose), &["mine", "«Aula nova»", "each", "copy", "separate"])
+    answered(
+        class_of(&[], &loose),
+        &["mine", "«Aula nova»", "each", "shared", "separate", "everybody"],
+    )
 }
 
 fn sorted_spreadsheet(report: &Report) -> Vec<String> {

@@ -18,7 +18,9 @@ fn two_lessons_with_one_id_have_a_column_each_whichever_texts_are_given() {
     let [first, second] = [LESSON, other].map(|text| ("aula.md", text));
     for own in [&[][..], &[first], &[second], &[second, first]] {
         let class = || class_of(own, &[ana.clone(), bia.clone()]);
-        assert_eq!(sheet_rows(&count(&mut class())), [""; 0]);
+        // No answer can change a finished work in the teacher's only text.
+        let certain = if own == [first] { vec![",Ana,10.0"] } else { vec![] };
+        assert_eq!(sheet_rows(&count(&mut class())), certain);
         let report = answered(class(), &["mine", "separate"]);
         assert_eq!(titles(&report), ["Aula", "Redes"]);
         assert_eq!(sheet_rows(&report), [",Ana,10.0", ",Bia,5.0"]);
@@ -60,7 +62,7 @@ fn a_shared_seed_accuses_and_joins_nobody_unless_the_commands_are_shared_too() {
     let honest = graded(&[file("a.json", &ana), file("b.json", &lima)]);
     assert_eq!((remarks(&honest), honest.students.len()), (vec![String::new(); 2], 2));
     let copied = graded(&[file("a.json", &ana), file("b.json", &ana.signed("Bia", 2))]);
-    assert!(remarks(&copied)[1].contains("a.json"));
+    assert_eq!((asked(&copied), &copied.rows[1].like[..]), (1, &["a.json".to_owned()][..]));
 }
 
 #[test]
@@ -76,9 +78,9 @@ fn a_lesson_that_a_student_skipped_gets_a_sheet_without_that_student() {
     let grade = |options: &str| enxame(folder, &format!("grade --moodle --max 2,5 {options}"));
     grade(". -o notas.csv");
     let read = |file| std::fs::read_to_string(folder.join(file)).unwrap();
-    assert!(read("notas.csv").ends_with("Aula (0-2.5)\r\n1,Ana,2.5\r\n2,Bia,2.5\r\n"));
+    assert!(read("notas-matricula.csv").ends_with("Aula (0-2.5)\r\n1,Ana,2.5\r\n2,Bia,2.5\r\n"));
     let second = "\u{feff}ID number,Nome,Redes (0-2.5)\r\n2,Bia,2.5\r\n";
-    assert_eq!(read("notas-2-redes-matricula.csv"), second);
+    assert_eq!(read("notas-redes-matricula.csv"), second);
     for name in ["redes", "Redes"] {
         let (status, sheet, told) = grade(&format!(". --only {name}"));
         assert_eq!((status, &*sheet), (Some(0), second), "{told}");

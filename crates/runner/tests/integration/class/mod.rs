@@ -1,14 +1,18 @@
 //! Whole classes as they are handed in: nobody is missing, and nobody is wrongly accused.
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
+mod certificates;
 mod clones;
+mod copies;
 mod corrections;
 mod dates;
+mod decisions;
 mod generated;
 mod handed_in;
 mod identities;
 mod moodle;
 mod namesakes;
+mod other_files;
 mod outputs;
 mod oversized;
 mod owners;
@@ -18,7 +22,7 @@ mod terms;
 mod versions;
 
 use crate::common;
-use grading::{Class, MoodleSheet, Question, Report};
+use grading::{Class, MoodleSheet, OwnFile, Question, Report};
 use lesson::format::edition::for_students;
 use lesson::format::exam;
 use lesson::work::{Date, Head, Student, TimedInput, UserInput, Work, WorkMetadata};
@@ -83,6 +87,14 @@ fn as_exam() -> String {
     LESSON.replace("limit:", "exam: yes\ndraw:\n  n: 100..999\nlimit:").replace("Um", "Um {n}")
 }
 
+/// The student leaves a question of an exam behind, just after typing so many commands.
+fn skipping(mut work: Work, commands: usize) -> Work {
+    let at = work.inputs[commands - 1].at + 500_000;
+    let skip = TimedInput { at, input: UserInput::Skip, bindings: None, continues: false };
+    work.inputs.insert(commands, skip);
+    work
+}
+
 /// Another version of [`LESSON`]. No work in that one passes its first step.
 fn second_version() -> String {
     let step = "## Zero\n\n```check\nstep zero\nran \"whoami\"\n```\n\
@@ -108,7 +120,7 @@ fn submitted(owner: &str, work: &Work) -> File {
 /// A class with the teacher's own lessons, and with what was handed in.
 fn class_of(own: &[(&str, &str)], files: &[File]) -> Class {
     let mut class = Class::default();
-    own.iter().for_each(|(path, text)| class.add_own(path, Ok(text.as_bytes())));
+    class.set_own_files(own.iter().map(|(path, text)| OwnFile::new(path, text)).collect());
     files.iter().for_each(|(path, bytes)| class.add(path, Ok(bytes)));
     class
 }

@@ -77,10 +77,47 @@ fn a_sheet_with_typed_ids_is_replaced_only_by_force() {
 fn each_kind_of_key_gets_a_file() {
     let folder = on_disk("files", mixed_class());
     grade_into_sheets(&folder, &[]);
-    assert_eq!(fs::read_to_string(folder.join("notas.csv")).unwrap(), with_bom(BY_EMAIL));
-    let further = ["notas-matricula.csv", "notas-usuario.csv", "notas-preencher.csv"]
-        .map(|name| fs::read_to_string(folder.join(name)).unwrap());
-    assert_eq!(further, [BY_NUMBER, BY_USERNAME, TO_FILL].map(with_bom));
+    let sheets =
+        ["notas-email.csv", "notas-matricula.csv", "notas-usuario.csv", "notas-preencher.csv"]
+            .map(|name| fs::read_to_string(folder.join(name)).unwrap());
+    assert_eq!(sheets, [BY_EMAIL, BY_NUMBER, BY_USERNAME, TO_FILL].map(with_bom));
+}
+
+fn sheets_in(folder: &Path) -> Vec<String> {
+    let names =
+        fs::read_dir(folder).unwrap().map(|it| it.unwrap().file_name().into_string().unwrap());
+    let mut sheets = Vec::from_iter(names.filter(|name| name.ends_with(".csv")));
+    sheets.sort();
+    sheets
+}
+
+#[test]
+fn a_name_keeps_its_kind_of_key_when_the_majority_changes() {
+    let students = [("Ana", "a@x.br"), ("Bia", "2"), ("Caio", "3")];
+    let folder = &on_disk("majority", files_of(&students[..2]));
+    grade_into_sheets(folder, &[]);
+    let (name, late) = &files_of(&students)[2];
+    fs::write(folder.join(name), late).unwrap();
+    assert_eq!(grade_into_sheets(folder, &[]), Some(1));
+    assert_eq!(sheets_in(folder), ["notas-email.csv", "notas-matricula.csv"]);
+    assert!(fs::read_to_string(folder.join("notas-matricula.csv")).unwrap().contains("3,Caio"));
+}
+
+#[test]
+fn a_stale_sheet_is_named_and_removed_only_by_force() {
+    let folder = &on_disk("stale", files_of(&[("Ana", "a@x.br"), ("Bia", "2")]));
+    let stale = ["notas-2-aula-matricula.csv", "notas-id-number.csv", "notas.csv"];
+    let others = ["notas-noite-email.csv", "notas-noite.csv"];
+    stale.iter().chain(&others).for_each(|it| fs::write(folder.join(it), BY_NUMBER).unwrap());
+    fs::write(folder.join("notas-usuario.csv"), "the teacher's own").unwrap();
+    let before = sheets_in(folder);
+    let (status, _, messages) =
+        super::enxame(folder, "grade 1.json 2.json --moodle --max 10 -o notas.csv");
+    assert!(status == Some(2) && messages.contains(&stale.join(", ")), "{messages}");
+    assert_eq!(sheets_in(folder), before);
+    grade_into_sheets(folder, &["--force"]);
+    let new = ["notas-email.csv", "notas-matricula.csv"];
+    assert_eq!(sheets_in(folder), [&new[..], &others, &["notas-usuario.csv"]].concat());
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! No hand-in crashes or floods the grading of a class.
 
 use super::moodle::on_disk;
-use super::{Sitting, counted, file, graded, remarks};
+use super::{Sitting, counted, file, graded_after};
 use grading::is_same_student;
 use lesson::work::{Head, Student, Work};
 use std::fs;
@@ -55,12 +55,12 @@ fn a_linked_folder_is_read_once() {
 }
 
 #[test]
-fn a_remark_names_three_files_and_no_name_reverses_it() {
+fn a_note_names_five_classmates_and_no_name_reverses_it() {
     let work = Sitting::new(1).by("", "");
-    let names = ["Ana", "Bia", "Caio", "Davi", "Eva", "Gil"];
-    let copy = |name: &str| file(&format!("{name}\u{202e}.json"), &work.clone().signed(name, 2));
-    let said = remarks(&graded(&names.map(copy)));
-    assert!(said[0].contains("Bia.json, Caio.json, Davi.json e mais 2:"), "{said:?}");
+    let names = ["Ana", "Bia", "Caio", "Davi", "Eva", "Gil", "Ivo", "Lia"];
+    let copy = |name: &str| file(name, &work.clone().signed(&*format!("{name}\u{202e}"), 2));
+    let notes = &graded_after(&["everybody"], &names.map(copy)).rows[0].notes;
+    assert!(notes[0].contains("de Bia; Caio; Davi; Eva; Gil e mais 2,"), "{notes:?}");
 }
 
 #[test]

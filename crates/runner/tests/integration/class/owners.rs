@@ -7,9 +7,10 @@ use lesson::work::Student;
 
 #[test]
 fn a_name_is_asked_about_only_if_it_is_not_the_owners() {
-    let remark = |owner: &str, typed: &str| {
+    let question = |owner: &str, typed: &str| {
         let work = Sitting::new(1).by(typed, "");
-        remarks(&graded_after(&["copy"], &[submitted(&format!("{owner}_1"), &work)])).concat()
+        let report = graded(&[submitted(&format!("{owner}_1"), &work)]);
+        String::from_iter(report.questions.into_iter().map(|question| question.sentence))
     };
     for (owner, typed) in [
         ("João da Silva", "JOAO SILVA"),
@@ -24,7 +25,7 @@ fn a_name_is_asked_about_only_if_it_is_not_the_owners() {
         ("Rui DÁvila Júnior", "Rui D'Ávila Jr."),
         ("Ana Lima", ""),
     ] {
-        assert_eq!(remark(owner, typed), "", "{owner}, {typed}");
+        assert_eq!(question(owner, typed), "", "{owner}, {typed}");
     }
     for (owner, typed) in [
         ("Ana Lima", "Ana Souza"),
@@ -35,8 +36,8 @@ fn a_name_is_asked_about_only_if_it_is_not_the_owners() {
         ("Rafael Souza", "Rafa Sousa"),
         ("Grupo 3", "Ana Lima"),
     ] {
-        let expected = format!("a pasta é de «{owner}», mas o nome no arquivo é «{typed}»");
-        assert_eq!(remark(owner, typed), expected);
+        let expected = format!("Na pasta de «{owner}» há um trabalho assinado por «{typed}».");
+        assert!(question(owner, typed).starts_with(&expected), "{owner}, {typed}");
     }
 }
 
@@ -48,15 +49,13 @@ fn a_classmates_file_gets_a_row_without_her_key_and_she_is_not_accused() {
             let of = |owner: &str| file(&format!("turma/{owner}{ending}a.json"), &work);
             let files = [of(copier), of("Gabriela Reis")];
             assert_eq!(sheet_rows(&graded(&files)), [""; 0]);
-            let report = graded_after(&["copy"], &files);
-            assert_eq!(sheet_rows(&report), ["26,Gabriela Reis,10.0", &format!(",{copier},10.0")]);
-            let said = remarks(&report);
-            assert!(
-                said[0].contains("a pasta é de") && said[0].contains("veio do outro"),
-                "{said:?}"
-            );
-            assert_eq!(said[1], "");
-            assert_eq!(report.sheets_to_print("hoje").len(), 1);
+            for (answer, grade) in [("shared", "10.0"), ("copied", "0.0")] {
+                let report = graded_after(&[answer], &files);
+                let rows = ["26,Gabriela Reis,10.0", &format!(",{copier},{grade}")];
+                assert_eq!(sheet_rows(&report), rows);
+                assert!(report.is_settled() && report.rows[1].decision.is_none());
+                assert_eq!(report.sheets_to_print("hoje").len(), 1);
+            }
         }
     }
 }
@@ -64,7 +63,7 @@ fn a_classmates_file_gets_a_row_without_her_key_and_she_is_not_accused() {
 #[test]
 fn swapped_files_give_nobody_the_others_key() {
     let report = graded_after(
-        &["each", "copy"],
+        &["each", "shared"],
         &[
             submitted("Ana_1", &Sitting::new(1).by("Beto", "2")),
             submitted("Beto_2", &Sitting::new(2).by("Ana", "1")),
@@ -103,7 +102,8 @@ fn a_renamed_copy_and_a_picture_are_named() {
     let report = graded(&[file("ana.json", &work), file("beto/a.json", &work), picture]);
     assert_eq!(sheet_rows(&report), ["26,Ana,10.0"]);
     let said = remarks(&report);
-    assert!(said[0].contains("idêntico a beto/a.json") && said[2].contains("não é um"), "{said:?}");
+    assert!(said[0].contains("o mesmo trabalho: ana.json; beto/a.json"), "{said:?}");
+    assert!(report.remarks[0].ends_with("ficou de fora: caio.png"), "{:?}", report.remarks);
     let listed = Vec::from_iter(report.files.iter().map(|file| &file.path));
     assert_eq!(listed, ["ana.json", "beto/a.json", "caio.png", "minha.md"]);
 }
@@ -113,11 +113,11 @@ fn a_copy_is_reported_where_the_folders_do_not_tell_whose_it_is() {
     let work = Sitting::new(1).by("Ana", "26");
     let files = ["Ana_1", "Ana_2"].map(|owner| submitted(owner, &work));
     let report = graded_after(&["separate"], &files);
-    assert_eq!(sheet_rows(&report).len(), 2);
-    assert!(remarks(&report).iter().all(|said| said.contains("veio do outro")));
+    assert!(report.open_questions().any(|it| it.sentence.contains("o mesmo trabalho")));
+    assert_eq!(sheet_rows(&graded_after(&["separate", "everybody"], &files)).len(), 2);
     let files = ["Participant_1", "Participant_2"].map(|owner| submitted(owner, &work));
     let said = remarks(&graded_after(&["signer"], &files));
-    assert!(said.iter().all(|said| said.contains("idêntico a Participant_")), "{said:?}");
+    assert!(said.iter().all(|said| said.contains("trabalho: Participant_1")), "{said:?}");
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn a_student_who_hands_in_twice_is_one_student() {
         assert_eq!(asked(&graded(&files)), questions, "{}", files[1].0);
         let report = graded_after(&["mesmo aluno"], &files);
         assert_eq!(sheet_rows(&report), ["26,Ana Lima,10.0"]);
-        assert!(report.rows.iter().all(|row| row.like().next().is_none()));
+        assert!(report.rows.iter().all(|row| row.like.is_empty()));
     }
 }
 
@@ -172,8 +172,8 @@ fn an_exam_stays_its_students_under_a_fuller_name_or_another_kind_of_key() {
     ] {
         let (name, key) = begun;
         let work = Sitting { text, ..Sitting::new(1) }.by(name, key).signed(signed, 2);
-        let said = remarks(&graded_in(text, &[file("a.json", &work)])).concat();
-        assert_eq!(!said.contains("sorteada para"), is_own, "{begun:?}: {said}");
+        let report = graded_in(text, &[file("a.json", &work)]);
+        assert_eq!(asked(&report) == 0, is_own, "{begun:?}: {:?}", report.questions);
     }
 }
 

@@ -72,7 +72,8 @@ fn an_exam_that_was_done_as_an_ordinary_lesson_is_remarked() {
 fn a_classmates_exam_is_late_once() {
     let text = &as_exam();
     let work = Sitting { text, minutes: 17, ..Sitting::new(1) }.by("Ana", "");
-    let report = graded_in(text, &[file("a.json", &work.signed(Student::new("Bia", ""), 2))]);
+    let signed = file("a.json", &work.signed(Student::new("Bia", ""), 2));
+    let report = answered(class_of(&[("minha.md", text)], &[signed]), &["own"]);
     assert_eq!(remarks(&report)[0].matches("7 min depois").count(), 1);
 }
 

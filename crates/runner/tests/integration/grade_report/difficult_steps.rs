@@ -76,7 +76,9 @@ fn a_command_stands_under_the_step_in_which_it_was_typed() {
 fn students_are_counted_and_not_their_commands_or_attempts() {
     let of = |name: &str, lines: &[&str], passed| {
         let inputs = Vec::from_iter((1..).zip(lines).map(|(second, typed)| line(second, typed)));
-        work(LESSON, &inputs, 9).signed(lesson::work::Student::new(name, name), passed)
+        let mut work = work(LESSON, &inputs, 9);
+        work.head.seed = name.as_bytes()[0].into();
+        work.signed(lesson::work::Student::new(name, name), passed)
     };
     let works = [
         of("Ana", &["docker ps --aa", "docker ps --aa", "docker ps --aa", FIRST, SECOND], 2),

@@ -1,6 +1,7 @@
 //! The time behind the last input is played only as far as it can change a grade.
 
 use super::*;
+use grading::Role;
 
 #[test]
 fn a_finished_lesson_that_was_left_open_keeps_its_grade() {
@@ -44,8 +45,8 @@ fn the_files_count_does_not_end_the_wait_in_a_corrected_text() {
     let inputs = [line(1, FIRST), line(2, &format!("sleep 4000; {SECOND}"))];
     let work = work(&faulty, &inputs, WEEK).signed("Ana", 1);
     let mut class = Class::default();
-    class.add_own("1.md", Ok(faulty.as_bytes()));
-    class.add_current("2.md", LESSON);
+    let current = OwnFile { role: Role::Current, ..OwnFile::new("2.md", LESSON) };
+    class.set_own_files(vec![OwnFile::new("1.md", &faulty), current]);
     class.add("a.json", Ok(work.to_text().as_bytes()));
     assert_eq!(class.report(&|_| None).rows[0].passed(), 2);
 }

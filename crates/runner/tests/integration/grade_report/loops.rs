@@ -50,8 +50,9 @@ fn an_endless_loop_is_given_up_soon_and_leaves_the_steps_before_it() {
     {
         let mut work = work(LESSON, &[line(1, FIRST), line(2, second), line(3, ECHO)], WEEK);
         work.seen = 1;
-        let row = row(work);
-        assert_eq!((row.passed(), row.earns_certificate()), (passed, passed == 2));
+        let report = super::report(LESSON, &[work]);
+        let row = &report.rows[0];
+        assert_eq!((row.passed(), report.has_certificates()), (passed, passed == 2));
         assert!(matches!(&row.remarks[..], [only] if only.contains(words)), "{:?}", row.remarks);
         assert!(row.given_up_at().unwrap() < 15);
         let journal = &row.journal()[passed];

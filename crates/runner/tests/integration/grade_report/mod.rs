@@ -7,7 +7,7 @@ mod loops;
 
 use crate::common;
 use api::SECOND_US;
-use grading::{Class, Report, Row};
+use grading::{Class, OwnFile, Report, Row};
 use lesson::work::{Bindings, Head, TimedInput, UserInput, Work};
 use std::path::{Path, PathBuf};
 use terminal::WorkbenchInput;
@@ -78,7 +78,7 @@ fn work(text: &str, inputs: &[TimedInput], seconds: u64) -> Work {
 /// Counts works in the teacher's text, as the page does.
 fn report(text: &str, works: &[Work]) -> Report {
     let mut class = Class::default();
-    class.add_own("aula.md", Ok(text.as_bytes()));
+    class.set_own_files(vec![OwnFile::new("aula.md", text)]);
     for (number, work) in works.iter().enumerate() {
         class.add(&format!("{number}.json"), Ok(work.to_text().as_bytes()));
     }

@@ -32,7 +32,8 @@ pub(crate) fn unpack_up_to(
     bytes: &[u8],
     wanted: fn(&str) -> bool,
 ) -> Result<Vec<Unpacked>, String> {
-    let mut room = Room::of(bytes);
+    let mut room = Room::default();
+    room.admit(bytes);
     let mut files = Vec::new();
     for entry in entries(bytes)?.into_iter().filter(|entry| wanted(&entry.path)) {
         let bytes = entry.read(most, &mut room).map_err(Reason::advice_for_zip);

@@ -15,10 +15,13 @@ const FALSE_LEADS: [u8; 4] = [0xc6, 0xc7, 0xd2, 0xd6];
 const FIRST_LEAD: u8 = 0xc2;
 
 /// Whether a system made the file, so that nobody misses it. macOS keeps the attributes of `NAME`
-/// in `._NAME`.
+/// in `._NAME`, and WSL those of a download in `NAME:Zone.Identifier`.
 #[must_use]
 pub fn is_system_file(path: &str) -> bool {
-    path.split('/').any(|name| SYSTEM_NAMES.contains(&name) || name.starts_with("._"))
+    path.ends_with("Zone.Identifier")
+        || path
+            .split(['/', '\\'])
+            .any(|name| SYSTEM_NAMES.contains(&name) || name.starts_with("._"))
 }
 
 /// An entry's path, with slashes and with its accents joined to their letters.

@@ -7,17 +7,25 @@ use locale::say;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord, ZipSliceArchive};
 
-/// The most bytes by which the files that are read may exceed their archive.
+/// The most bytes by which the files that are read may exceed their archives.
 const MAX_GROWTH: usize = 256_000_000;
 
-/// The bytes that may still be read from an archive, so that a small one cannot fill the memory.
+/// The bytes that may still be read from some archives, so that small ones cannot fill the memory.
+#[derive(Debug)]
 pub struct Room {
     left: usize,
 }
 
+impl Default for Room {
+    fn default() -> Self {
+        Self { left: MAX_GROWTH }
+    }
+}
+
 impl Room {
-    pub const fn of(archive: &[u8]) -> Self {
-        Self { left: archive.len().saturating_add(MAX_GROWTH) }
+    /// Grants an archive its own size. One inside another has been paid for by that one.
+    pub const fn admit(&mut self, archive: &[u8]) {
+        self.left = self.left.saturating_add(archive.len());
     }
 
     fn take(&mut self, bytes: usize) -> Result<(), Reason> {

@@ -101,7 +101,8 @@ impl Handed {
     /// # Errors
     /// When the bytes are no whole archive: a sentence says so.
     pub fn all_in_zip(zip: &[u8]) -> Result<Vec<Self>, String> {
-        let mut room = Room::of(zip);
+        let mut room = Room::default();
+        room.admit(zip);
         let mut files = Vec::new();
         for entry in archive::entries(zip)? {
             if entry.path.ends_with('/') || is_system_file(&entry.path) {

@@ -114,10 +114,8 @@ fn follow(offer: &Offer) -> Result<Journey> {
         student.press("[data-go-on]")?;
         student.see("[data-gate], [data-step-state=current]")?;
     }
-    if student.has("[data-reply=resume]")? {
-        student.press("[data-reply=resume]")?;
-    } else if student.has("[data-gate]")? {
-        sign(&student, "[data-gate]", "Ana Lima")?;
+    if student.has("[data-gate]")? {
+        student.enter_exam("Ana Lima", "")?;
     }
     student.see("[data-step-state=current]")?;
     student.settle();

@@ -63,14 +63,34 @@ fn a_corrected_check_helps_those_whom_it_stopped() -> Result<()> {
 
     let sheet = scorm::graded(&teacher, &[("ana.json", &files[0]), ("bruno.json", &files[1])])?;
     ensure!(!sheet.contains("Reis;Redes A;1;3;"), "a grade that may change is shown: {sheet}");
-    ensure!(!teacher.has("[data-class=moodle]")?, "Moodle would get a grade that may change");
+    teacher.export_for_moodle("10")?;
+    teacher.wait_for_text("[data-notice]", "ficaram de fora")?;
     let current = "[...document.querySelectorAll('.question button')] \
         .find((button) => button.textContent.includes('versão 2')).click()";
     teacher.script(current, &json!([]))?;
     teacher.wait_for_text("[data-student='Bruno Reis']", "6,7")?;
     teacher.wait_for_text("[data-student='Ana Lima']", "10,0")?;
-    teacher.see("[data-class=moodle]")?;
     teacher.wait_for_text(".class [role=status]", "Para conferir: 0")
+}
+
+#[test]
+fn an_open_gradebook_follows_a_correction() -> Result<()> {
+    let right = term_file("redes-a.md")?;
+    let faulty = right.replace("a1 driver == overlay", "a1 driver == bridge");
+    let teacher = in_editor(&faulty.replace("-d overlay a1", "-d bridge a1"))?;
+    let student = follow(&Offer::Link(hand_out(&teacher)?))?;
+    create_network(&student, "a1")?;
+    run(&student, "echo $((40 + 2))", "42")?;
+    scorm::graded(&teacher, &[("ana.json", &hand_in(&student, "Ana Lima")?)])?;
+    teacher.wait_for_text("[data-student='Ana Lima']", "0,0")?;
+    teacher.teachers_tool("write")?;
+    write(&teacher, &right)?;
+    hand_out(&teacher)?;
+    teacher.teachers_tool("class")?;
+    teacher.wait_for_text(".question", "Passada à turma em")?;
+    teacher.screenshot("grading-versions", 1366, 650)?;
+    teacher.press(".question [data-choice]")?;
+    teacher.wait_for_text("[data-student='Ana Lima']", "3,3")
 }
 
 #[test]
@@ -179,24 +199,37 @@ fn the_builder_asks_about_a_taken_file_name_and_keeps_what_it_hands_out() -> Res
 fn an_exam_in_two_shifts_asks_who_is_there() -> Result<()> {
     let exam = as_exam(&term_file("redes-a.md")?);
     let link = hand_out(&with_dropped(&exam)?)?;
-    let school = follow(&Offer::Link(link.clone()))?;
+    let school = Journey::start()?;
+    visit(&school, &link)?;
+    school.enter_exam("Ana Lima", "20261234")?;
+    school.see("[data-step=rede1][data-step-state=current]")?;
     create_network(&school, "a1")?;
     go_on(&school)?;
-    visit(&school, &link)?;
-    school.press("[data-reply=resume]")?;
-    school.see("[data-step=rede2][data-step-state=current]")?;
     let anas = hand_in(&school, "Ana Lima")?;
 
+    let shows_nobody = || {
+        school.see("[data-gate]")?;
+        let values = "return [...document.querySelectorAll('input')].map((it) => it.value).join()";
+        let shown = school.text("body")? + &school.script(values, &json!([]))?.to_string();
+        ensure!(!shown.contains("Ana") && !shown.contains("20261234"), "{shown}");
+        Ok(())
+    };
     visit(&school, &link)?;
-    school.see("[data-reply=resume]")?;
-    sign(&school, "[data-gate]", "Bruno Reis")?;
-    school.press("[data-reply=become]")?;
-    school.wait_until(
-        "document.querySelector('[data-gate] [name=name]')?.value === 'Bruno Reis' \
-        && !document.querySelector('[data-reply=resume]')",
-    )?;
-    school.press("[data-gate] [type=submit]")?;
+    shows_nobody()?;
+    school.enter_exam("Ana Lima", "")?;
+    school.wait_for_text("[data-notice]", "com que você começou")?;
+    school.screenshot("exam-entrance-360", 360, 640)?;
+    school.screenshot("exam-entrance", 1366, 650)?;
+    school.another_tab()?;
+    school.goto(&link)?;
+    shows_nobody()?;
+    school.enter_exam("Ana", "20261234")?;
+    school.see("[data-step=rede2][data-step-state=current]")?;
+
+    visit(&school, &link)?;
+    school.enter_exam("Bruno Reis", "")?;
     school.see("[data-step=rede1][data-step-state=current]")?;
+    school.settle();
     create_networks(&school)?;
     let files = [("a.json", &*anas), ("b.json", &hand_in(&school, "Bruno Reis")?), ("p.md", &exam)];
     let sheet = scorm::graded(&school, &files)?;
@@ -219,13 +252,13 @@ fn every_recovery_to_an_exam_of_a_course_leads_through_its_gate() -> Result<()> 
         school.press("[data-lesson-menu]")?;
         school.press("[data-kept-works] > summary")?;
         school.press(way)?;
-        school.press("[data-reply=resume]")?;
+        school.enter_exam("Ana Lima", "")?;
         school.see("[data-step=rede2][data-step-state=current]")?;
     }
     school.another_tab()?;
     school.goto("?licao=prova")?;
-    school.press("[data-who=return]")?;
-    school.see("[data-reply=resume]")
+    school.enter_exam("Ana Lima", "")?;
+    school.see("[data-step=rede2][data-step-state=current]")
 }
 
 #[test]
@@ -239,6 +272,7 @@ fn back_does_not_restore_the_lab_of_a_student_who_has_left() -> Result<()> {
     school.see(".pop [name=name]:invalid:focus")?;
     school.keys("Ana")?;
     school.press(".pop [data-leave]")?;
+    school.press("[data-reply=rename]")?;
     school.script("window.isSecond = true", &json!([]))?;
     school.press("[data-reply=leave]")?;
     school.wait_until("!window.isSecond && document.querySelector('.home')")?;

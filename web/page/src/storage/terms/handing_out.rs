@@ -17,7 +17,7 @@ fn figures_take_no_room() {
         json!({ "figures": [["a", "x".repeat(300_000)]], "terms": [] })
     );
     for text in [text("a", 0), text("b", 0) + &figures, text("b", 1) + &figures] {
-        assert_eq!(keep(&text).unwrap().evicted, []);
+        assert_eq!(keep(&text, None).unwrap().evicted, []);
     }
     assert_eq!(names(&all()), ["b 2", "b 1", "a 1"]);
 }
@@ -26,10 +26,10 @@ fn figures_take_no_room() {
 fn every_evicted_text_is_named_and_one_that_cannot_fit_evicts_none() {
     empty_browser();
     let long = |version, bytes| text("b", version) + &"x".repeat(bytes);
-    keep(&text("a", 0));
-    keep(&long(0, 300_000));
-    assert_eq!(keep(&long(1, 600_000)), None);
-    let receipt = keep(&long(1, 300_000)).unwrap();
+    keep(&text("a", 0), None);
+    keep(&long(0, 300_000), None);
+    assert_eq!(keep(&long(1, 600_000), None), None);
+    let receipt = keep(&long(1, 300_000), None).unwrap();
     assert_eq!((receipt.number, names(&receipt.evicted)), (2, vec!["a 1".into(), "b 1".into()]));
     assert_eq!(names(&all()), ["b 2"]);
 }
@@ -39,7 +39,7 @@ fn a_text_keeps_its_number_and_exams_go_with_their_course() {
     empty_browser();
     let exam = text("p", 0).replace("cluster:", "exam: yes\ncluster:");
     let texts = [text("a", 0), text("a", 1), exam, text("a", 0), text("a", 2)];
-    assert_eq!(texts.map(|text| keep(&text).unwrap().number), [1, 2, 1, 1, 3]);
+    assert_eq!(texts.map(|text| keep(&text, None).unwrap().number), [1, 2, 1, 1, 3]);
     forget_exams();
     assert_eq!(names(&all()), ["a 3", "a 1", "a 2"]);
 }
@@ -47,12 +47,12 @@ fn a_text_keeps_its_number_and_exams_go_with_their_course() {
 #[test]
 fn a_correction_of_homework_is_homework_too() {
     empty_browser();
-    assert!(!keep(&text("a", 0)).unwrap().is_homework);
+    assert!(!keep(&text("a", 0), None).unwrap().is_homework);
     set_homework("a", true);
     let texts = [text("a", 0), text("a", 1), text("b", 0)];
-    assert_eq!(texts.map(|text| keep(&text).unwrap().is_homework), [true, true, false]);
+    assert_eq!(texts.map(|text| keep(&text, None).unwrap().is_homework), [true, true, false]);
     set_homework("a", false);
-    assert!(!keep(&text("a", 2)).unwrap().is_homework);
+    assert!(!keep(&text("a", 2), None).unwrap().is_homework);
 }
 
 #[test]
@@ -60,6 +60,6 @@ fn a_copy_with_a_new_title_names_the_lesson_whose_id_it_has() {
     empty_browser();
     let copy = |version| text("a", version).replace("title: a", "title: c");
     let titles =
-        [text("a", 0), copy(0), copy(0), copy(1)].map(|it| keep(&it).unwrap().former_title);
+        [text("a", 0), copy(0), copy(0), copy(1)].map(|it| keep(&it, None).unwrap().former_title);
     assert_eq!(titles, [None, Some("a".into()), Some("a".into()), None]);
 }

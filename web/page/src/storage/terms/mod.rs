@@ -16,7 +16,7 @@ mod teacher;
 use super::device::{BROWSER, Browser};
 use super::portfolio::{InHand, Owner};
 use super::{Attempts, Journal, Open, Save, Seat, Slot};
-use grading::{Choice, Class, Report};
+use grading::{Choice, Class, OwnFile, Report, Role};
 use lab::at_once;
 use lesson::work::{self, Student};
 use lesson::{Lesson, Work};
@@ -450,7 +450,7 @@ fn truthfully_graded(mut class: Class) -> Report {
         let title = |text: &str| text.split(['«', '»']).nth(1).map(str::to_owned);
         let asked = Vec::from_iter(question.facts.iter().chain([&question.sentence]));
         let titles = Vec::from_iter(asked.iter().filter_map(|text| title(text)));
-        let own = &titles[..question.facts.len().clamp(1, titles.len())];
+        let own = &titles[..question.facts.len().saturating_sub(1).clamp(1, titles.len())];
         let is_current = |choice: &&Choice| {
             own.iter().all(|it| choice.label.contains(&format!("«{it}» ({it}.md)")))
         };
@@ -470,9 +470,8 @@ fn the_real_grader_counts_what_the_home_shows() {
         let mut class = Class::default();
         let file = work::all_to_text(hand_in(seat, &student(0), None));
         class.add("ana.json", Ok(file.as_bytes()));
-        for lesson in LESSONS {
-            class.add_current(&format!("{lesson}.md"), &term.teacher.text(lesson));
-        }
+        let file = |lesson| OwnFile::new(&format!("{lesson}.md"), &term.teacher.text(lesson));
+        class.set_own_files(LESSONS.map(|it| OwnFile { role: Role::Current, ..file(it) }).into());
         let graded: usize = truthfully_graded(class).lines().iter().map(|it| it.row.passed()).sum();
         assert_eq!(graded, shown(seat, None).iter().sum::<u32>() as usize, "{:#?}", term.story);
         steps += graded;

@@ -8,14 +8,18 @@ use locale::{Language, say, text};
 use yew::prelude::*;
 
 pub(super) fn attempt(language: Language, row: &Row) -> Html {
+    let (is_counted, is_left_out) = (row.counts, row.is_left_out);
+    let row = row.replayed();
     let graded = match &row.graded {
         Ok(graded) => graded,
         Err(why) => return text("p", &format!("{}: {why}", row.file)),
     };
     let steps = of(language, graded.passed(), graded.steps.len());
-    let summary = match row.counts {
-        true => say!(language => "files.attempt.counts", steps, file = row.file),
-        false => say!(language => "files.attempt.other", steps, file = row.file),
+    let summary = match (is_counted, is_left_out) {
+        _ if graded.steps.is_empty() => format!("{}: {}", row.title, row.file),
+        (true, _) => say!(language => "files.attempt.counts", steps, file = row.file),
+        (_, true) => say!(language => "files.attempt.left-out", steps, file = row.file),
+        (false, false) => say!(language => "files.attempt.other", steps, file = row.file),
     };
     let mut parts = Vec::from_iter(row.notes.iter().map(|note| text("p", note)));
     parts.extend(row.source.iter().map(|file| text("p", &say!(language => "files.source", file))));

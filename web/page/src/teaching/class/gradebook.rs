@@ -1,7 +1,9 @@
 //! The table with a row for each student and a grade for each lesson.
 
 use super::attempt::attempt;
+use super::decide;
 use super::tags::{of, table, tag, text, tr, with};
+use crate::teaching::Action;
 use crate::widgets::yes;
 use grading::{Cell, Report, StudentRow};
 use locale::{Language, text};
@@ -9,14 +11,20 @@ use std::collections::BTreeSet;
 use support::Rc;
 use yew::prelude::*;
 
-pub(super) fn gradebook(language: Language, report: &Rc<Report>) -> Html {
+pub(super) fn gradebook(
+    language: Language,
+    report: &Rc<Report>,
+    dispatch: &Callback<Action>,
+) -> Html {
     let mut head = vec![text("th", text!(language => "files.learner"))];
     head.extend(report.lessons.iter().map(|lesson| text("th", &lesson.title)));
     if report.lessons.len() > 1 {
         head.push(text("th", text!(language => "files.steps")));
     }
     head.push(text("th", text!(language => "files.remarks")));
-    let row = |place| html! { <Student {language} report={Shown(report.clone())} {place} /> };
+    let row = |place| {
+        html! { <Student {language} report={Shown(report.clone())} {place} {dispatch} /> }
+    };
     let rows = [tr(head)].into_iter().chain((0..report.students.len()).map(row));
     table(text!(language => "files.grades"), rows.collect())
 }
@@ -35,6 +43,7 @@ struct Props {
     language: Language,
     report: Shown,
     place: usize,
+    dispatch: Callback<Action>,
 }
 
 /// A student's name opens the attempts, in a row below.
@@ -52,10 +61,7 @@ fn Student(props: &Props) -> Html {
         let total = student.total.map(|(passed, steps)| of(language, passed, steps));
         cells.push(text("td", &total.unwrap_or_default()));
     }
-    let places = student.cells.iter().flat_map(|cell| &cell.attempts).chain(&student.ungraded);
-    let remarks = BTreeSet::from_iter(places.flat_map(|place| &report.rows[*place].remarks));
-    let remarks = remarks.into_iter().map(|remark| with("div", &[("class", "c-err")], remark));
-    cells.push(tag("td", &[], remarks.collect()));
+    cells.push(tag("td", &[], remarks(report, student)));
     let columns = (cells.len() + 1).to_string();
     html! {
         <>
@@ -66,7 +72,8 @@ fn Student(props: &Props) -> Html {
                     <small>{ student.keys.join(", ") }</small></th>
                 { for cells }</tr>
             if *is_open {
-                <tr><td colspan={columns}>{ attempts(language, report, student) }</td></tr>
+                <tr><td colspan={columns}>
+                    { attempts(language, report, student, &props.dispatch) }</td></tr>
             }
         </>
     }
@@ -82,19 +89,49 @@ fn grade(language: Language, report: &Report, cell: &Cell) -> Html {
         Some(row) if row.mark.is_empty() => text("span", text!(language => "files.no-grade")),
         Some(row) => text("b", &row.mark),
     }];
-    // On a phone the remarks are out of sight.
-    if cell.attempts.iter().any(|place| !report.rows[*place].remarks.is_empty()) {
+    // On a phone the column of remarks is out of sight.
+    if report.shown(cell).is_some_and(|row| row.decision.is_some()) {
+        parts.push(sign(" ✎", text!(language => "files.decided")));
+    }
+    if !cell.remarks.is_empty() {
         parts.push(sign(" ⚠", text!(language => "files.remarks")));
     }
     tag("td", &[], parts)
 }
 
-fn attempts(language: Language, report: &Report, student: &StudentRow) -> Html {
-    let shown = |place: &usize| attempt(language, &report.rows[*place]);
-    let mut parts = Vec::from_iter(student.ungraded.iter().map(shown));
+fn remarks(report: &Report, student: &StudentRow) -> Vec<Html> {
+    let ungraded = student.ungraded.iter().flat_map(|place| &report.rows[*place].remarks);
+    let all = BTreeSet::from_iter(student.cells.iter().flat_map(|it| &it.remarks).chain(ungraded));
+    let mut lines =
+        Vec::from_iter(all.into_iter().map(|it| with("div", &[("class", "c-err")], it)));
     for (lesson, cell) in report.lessons.iter().zip(&student.cells) {
-        parts.extend(cell.attempts.first().map(|_| text("h4", &lesson.title)));
-        parts.extend(cell.attempts.iter().map(shown));
+        let decision = report.shown(cell).and_then(|row| row.decision.as_ref());
+        lines.extend(
+            decision.map(|it| text("div", &format!("✎ {}: {}", lesson.title, it.sentence))),
+        );
     }
+    lines
+}
+
+fn attempts(
+    language: Language,
+    report: &Report,
+    student: &StudentRow,
+    dispatch: &Callback<Action>,
+) -> Html {
+    let mut parts = Vec::new();
+    for (lesson, cell) in report.lessons.iter().zip(&student.cells) {
+        let rows = cell.attempts.iter().map(|place| &report.rows[*place]);
+        let works = rows.filter(|row| !row.attempt.is_empty()).flat_map(|row| {
+            [attempt(language, row), decide::of_attempt(language, cell, row, dispatch)]
+        });
+        let section = vec![
+            text("h4", &lesson.title),
+            tag("div", &[], works.collect()),
+            decide::of_grade(language, report, cell, dispatch),
+        ];
+        parts.push(tag("div", &[("data-lesson", &lesson.title)], section));
+    }
+    parts.extend(student.ungraded.iter().map(|place| attempt(language, &report.rows[*place])));
     tag("div", &[("class", "attempts")], parts)
 }

@@ -1,19 +1,25 @@
 //! The grading screen: the questions, the gradebook, and what became of each file.
 
 mod attempt;
+mod decide;
 mod gradebook;
 mod questions;
 mod tags;
 
 use super::Action;
+use super::open_class::Grade;
 use crate::shared::{DropTarget, Intent, Screen};
 use crate::widgets::{chooser, on_submit, send};
-use grading::{Decimal, InputFile, Report, Row, Sheet};
+use gloo::events::EventListener;
+use grading::{Decimal, Decisions, InputFile, Report, Sheet, Verification};
 use locale::{Language, say, text};
 use support::Rc;
 use tags::{folded, of, tag, text, with};
 use wire::{Counted, Export};
 use yew::prelude::*;
+
+/// An archive may hold tens of thousands, which would take seconds to draw after each decision.
+const MAX_LISTED_FILES: usize = 2000;
 
 #[derive(Properties, PartialEq)]
 struct Props {
@@ -35,6 +41,12 @@ pub(crate) fn class_pane(
 fn Class(props: &Props) -> Html {
     let Props { language, counted, dispatch } = props;
     let language = *language;
+    use_effect_with(dispatch.clone(), |dispatch| {
+        let refresh = dispatch.reform(|()| Action::Grade(Grade::Refresh));
+        refresh.emit(());
+        let focus = EventListener::new(&gloo::utils::window(), "focus", move |_| refresh.emit(()));
+        move || drop(focus)
+    });
     let choose = |label, folder, target| {
         chooser("btn", label, folder, target, &dispatch.reform(Action::Page))
     };
@@ -47,7 +59,7 @@ fn Class(props: &Props) -> Html {
         buttons.push(button(
             "clear",
             text!(language => "files.clear"),
-            Action::ClearClass,
+            Action::Grade(Grade::Clear),
             dispatch,
         ));
     }
@@ -60,7 +72,9 @@ fn Class(props: &Props) -> Html {
             let progress = (*all > 0).then(|| text("p", &of(language, *done, *all)));
             (text!(language => "files.counting").to_owned(), Vec::from_iter(progress))
         }
-        Counted::Done(report) if report.rows.is_empty() => (empty, files(language, report)),
+        Counted::Done(report) if report.rows.is_empty() => {
+            (empty, vec![other_files(language, report), tag("div", &[], files(language, report))])
+        }
         Counted::Done(report) => (status(language, report), results(language, report, dispatch)),
     };
     let parts = vec![
@@ -69,6 +83,8 @@ fn Class(props: &Props) -> Html {
         tag("div", &[("class", "acts")], buttons),
         tag("p", &[("role", "status")], vec![status.into()]),
         tag("div", &[], below),
+        decisions(language, counted, dispatch),
+        verification(language, counted, dispatch),
     ];
     tag("main", &[("class", "class")], parts)
 }
@@ -81,7 +97,8 @@ fn button(name: &'static str, label: &str, action: Action, dispatch: &Callback<A
 }
 
 fn status(language: Language, report: &Report) -> String {
-    let doubtful = report.lines().iter().filter(|line| !line.remarks.is_empty()).count();
+    let remarked = report.lines().iter().filter(|line| !line.remarks.is_empty()).count();
+    let doubtful = remarked + report.remarks.len();
     let (students, questions) = (report.students.len(), report.open_questions().count());
     say!(language => "files.counted", students, questions, doubtful)
 }
@@ -89,16 +106,14 @@ fn status(language: Language, report: &Report) -> String {
 fn results(language: Language, report: &Rc<Report>, dispatch: &Callback<Action>) -> Vec<Html> {
     let mut out =
         vec![tag("div", &[], questions::questions(language, &report.questions, dispatch))];
-    let mut strays = Vec::from_iter(report.strays().map(|row| {
-        with("p", &[("class", "c-err")], &format!("{}: {}", row.file, row.remarks.join("; ")))
-    }));
-    if !strays.is_empty() {
-        strays.insert(0, text("h3", text!(language => "files.uncounted")));
-    }
-    out.push(tag("div", &[], strays));
+    out.push(other_files(language, report));
     if !report.students.is_empty() {
         out.push(text("h3", text!(language => "files.grades")));
-        out.extend([exports(language, report, dispatch), gradebook::gradebook(language, report)]);
+        out.push(text("p", text!(language => "files.decide.how")));
+        out.extend([
+            exports(language, report, dispatch),
+            gradebook::gradebook(language, report, dispatch),
+        ]);
     }
     report.sheets().iter().for_each(|sheet| lesson(language, sheet, &mut out));
     out.extend(files(language, report));
@@ -106,29 +121,79 @@ fn results(language: Language, report: &Rc<Report>, dispatch: &Callback<Action>)
 }
 
 fn exports(language: Language, report: &Report, dispatch: &Callback<Action>) -> Html {
-    let export = |name, label, export| button(name, label, Action::Export(export), dispatch);
+    let export =
+        |name, label, export| button(name, label, Action::Grade(Grade::Export(export)), dispatch);
     let mut buttons = vec![export("csv", text!(language => "files.csv"), Export::Works(None))];
     // Spain writes a decimal comma, and Mexico a point.
     if language == Language::Spanish {
         let label = text!(language => "files.csv-with-point");
         buttons.push(export("csv-with-point", label, Export::Works(Some(Decimal::Point))));
     }
-    if report.open_questions().next().is_none() {
-        if report.rows.iter().any(Row::earns_certificate) {
-            let today = Export::Certificates(crate::platform::dom::today(language));
-            buttons.push(export("certificates", text!(language => "files.certificates"), today));
-        }
-        let onsubmit = on_submit(dispatch, |maximum| Action::Export(Export::Moodle(maximum)));
-        buttons.push(html! {
-            <form {onsubmit}>
-                <label class="field"><span>{ text!(language => "files.moodle.maximum") }</span>
-                    <input name="maximum" inputmode="decimal" size="5" required=true /></label>
-                <button class="btn" data-class="moodle">
-                    { text!(language => "files.moodle") }</button>
-            </form>
-        });
+    if report.has_certificates() {
+        let today = Export::Certificates(crate::platform::dom::today(language));
+        buttons.push(export("certificates", text!(language => "files.certificates"), today));
     }
-    tag("div", &[("class", "acts exports")], buttons)
+    let onsubmit =
+        on_submit(dispatch, |maximum| Action::Grade(Grade::Export(Export::Moodle(maximum))));
+    let moodle = html! {
+        <form {onsubmit}>
+            <label class="field"><span>{ text!(language => "files.moodle.maximum") }</span>
+                <input name="maximum" inputmode="decimal" size="5" required=true /></label>
+            <button class="btn" data-class="moodle">{ text!(language => "files.moodle") }</button>
+        </form>
+    };
+    tag("div", &[("class", "acts exports")], vec![Html::from_iter(buttons), moodle])
+}
+
+/// The files that are nobody's.
+fn other_files(language: Language, report: &Report) -> Html {
+    let strays = report.strays().map(|row| format!("{}: {}", row.file, row.remarks.join("; ")));
+    let remarks = report.remarks.iter().cloned().chain(strays).take(MAX_LISTED_FILES);
+    let mut lines = Vec::from_iter(remarks.map(|it| with("p", &[("class", "c-err")], &it)));
+    if !lines.is_empty() {
+        lines.insert(0, text("h3", text!(language => "files.uncounted")));
+    }
+    lines.extend(report.notes.iter().map(|note| with("p", &[("class", "c-2")], note)));
+    tag("div", &[], lines)
+}
+
+/// The way to another browser, or to `enxame`.
+fn decisions(language: Language, counted: &Counted, dispatch: &Callback<Action>) -> Html {
+    let (label, page) = (text!(language => "files.decisions.open"), dispatch.reform(Action::Page));
+    let mut buttons = vec![chooser("btn", label, false, DropTarget::Decisions, &page)];
+    if matches!(counted, Counted::Done(report) if report.decisions != Decisions::default()) {
+        let export = Action::Grade(Grade::Export(Export::Decisions));
+        buttons.push(button(
+            "decisions",
+            text!(language => "files.decisions.save"),
+            export,
+            dispatch,
+        ));
+    }
+    let about = text("p", text!(language => "files.decisions.about"));
+    let content = vec![about, tag("div", &[("class", "acts")], buttons)];
+    folded("decisions", text!(language => "files.decisions"), content)
+}
+
+fn verification(language: Language, counted: &Counted, dispatch: &Callback<Action>) -> Html {
+    let onsubmit = on_submit(dispatch, |code| Action::Grade(Grade::Verify(code)));
+    let form = html! {
+        <form class="acts" {onsubmit}>
+            <label class="field grow"><span>{ text!(language => "files.verify.code") }</span>
+                <input name="code" autocomplete="off" spellcheck="false" required=true /></label>
+            <button class="btn" data-class="verify">
+                { text!(language => "files.verify.do") }</button>
+        </form>
+    };
+    let mut result = Vec::new();
+    if let Counted::Done(report) = counted
+        && let Some(Verification { sentence, lessons }) = &report.verification
+    {
+        let lessons = lessons.iter().map(|lesson| text("li", lesson));
+        result = vec![text("p", sentence), tag("ul", &[("class", "hurdle")], lessons.collect())];
+    }
+    let result = tag("div", &[("aria-live", "polite"), ("data-verified", "")], result);
+    folded("verify", text!(language => "files.verify"), vec![form, result])
 }
 
 /// The steps at which students stopped, and then those at which they only stumbled.
@@ -153,7 +218,11 @@ fn lesson(language: Language, sheet: &Sheet<'_>, out: &mut Vec<Html>) {
 
 fn files(language: Language, report: &Report) -> Vec<Html> {
     let item = |InputFile { path, outcome }: &InputFile| text("li", &format!("{path}: {outcome}"));
-    let list = tag("ul", &[("class", "hurdle")], report.files.iter().map(item).collect());
+    let mut items = Vec::from_iter(report.files.iter().take(MAX_LISTED_FILES).map(item));
+    if let count @ 1.. = report.files.len() - items.len() {
+        items.push(text("li", &say!(language => "files.more-files", count)));
+    }
+    let list = tag("ul", &[("class", "hurdle")], items);
     let summary = say!(language => "files.all-files", number = report.files.len());
     Vec::from_iter(report.files.first().map(|_| folded("files", &summary, vec![list])))
 }

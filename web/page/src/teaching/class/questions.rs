@@ -2,10 +2,10 @@
 
 use super::tags::{SCROLLS, folded, tag, text};
 use crate::teaching::Action;
+use crate::teaching::open_class::Grade;
 use crate::widgets::{send, yes};
-use grading::{Change, Choice, Question};
+use grading::{Change, Choice, Decisions, Question};
 use locale::{Language, say, text};
-use wire::ClassInput;
 use yew::prelude::*;
 
 pub(super) fn questions(
@@ -18,20 +18,20 @@ pub(super) fn questions(
     if !open.is_empty() {
         out.push(text("h3", text!(language => "files.questions")));
         out.push(text("p", text!(language => "files.answer-first")));
-        out.extend(open.iter().map(|asked| question(asked, dispatch)));
+        out.extend(open.iter().map(|asked| question(language, asked, dispatch)));
     }
     if !answered.is_empty() {
         let summary = say!(language => "files.answered", number = answered.len());
-        let content = answered.iter().map(|asked| question(asked, dispatch));
+        let content = answered.iter().map(|asked| question(language, asked, dispatch));
         out.push(folded("answered", &summary, content.collect()));
     }
     out
 }
 
-fn question(asked: &Question, dispatch: &Callback<Action>) -> Html {
+fn question(language: Language, asked: &Question, dispatch: &Callback<Action>) -> Html {
     let button = |Choice { value, label }: &Choice| {
         let answers = [(asked.code.clone(), value.clone())].into();
-        let answer = Action::Count(ClassInput { answers, ..ClassInput::default() });
+        let answer = Action::Grade(Grade::Decide(Decisions { answers, grades: Vec::new() }));
         html! {
             <button type="button" class="btn" data-choice={value.clone()}
                 aria-pressed={yes(asked.answer.as_ref() == Some(value))}
@@ -41,7 +41,8 @@ fn question(asked: &Question, dispatch: &Callback<Action>) -> Html {
     let mut parts = vec![text("h4", &asked.sentence)];
     parts.extend(asked.facts.iter().map(|fact| text("p", fact)));
     if !asked.changes.is_empty() {
-        parts.push(tag("pre", &[SCROLLS], asked.changes.iter().map(change).collect()));
+        let code = tag("pre", &[SCROLLS], asked.changes.iter().map(change).collect());
+        parts.push(folded("code", text!(language => "files.show-code"), vec![code]));
     }
     parts.push(tag("div", &[("class", "acts")], asked.choices.iter().map(button).collect()));
     tag("div", &[("class", "question"), ("data-open", yes(asked.answer.is_none()))], parts)
