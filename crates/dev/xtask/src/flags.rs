@@ -119,7 +119,7 @@ xflags::xflags! {
         }
         /// Installs the tools. No other command installs system packages.
         cmd setup {
-            /// One of: ci page wasm small-std wasm-opt browser webkit mkdocs.
+            /// One of: ci page wasm small-std wasm-opt browser webkit mkdocs office.
             repeated part: String
         }
     }

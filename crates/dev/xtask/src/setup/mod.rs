@@ -22,7 +22,7 @@ pub use sysroot::SMALL;
 pub use wasm_target::ensure as wasm_target;
 
 use crate::common::{output, say};
-use system::{CHROMEDRIVER, CHROMIUM, FIREFOX, NODE, NPM, PYTHON, WEBKIT, XVFB, install};
+use system::{CHROMEDRIVER, CHROMIUM, FIREFOX, NODE, NPM, OFFICE, PYTHON, WEBKIT, XVFB, install};
 
 const MIN_NODE: u32 = 26;
 
@@ -100,7 +100,7 @@ pub fn scorm() -> Result<PathBuf> {
 }
 
 /// The parts that `setup` installs when none is named.
-const ALL: [&str; 6] = ["ci", "browser", "webkit", "mkdocs", "small-std", "wasm-opt"];
+const ALL: [&str; 7] = ["ci", "browser", "webkit", "mkdocs", "office", "small-std", "wasm-opt"];
 
 /// `cargo xtask setup [PART…]`. A part that fails does not keep the others from coming.
 pub fn command(named: &[String]) -> Result<()> {
@@ -128,6 +128,7 @@ fn install_part(part: &str) -> Result<()> {
             page()?;
         }
         "wasm" => wasm_target()?,
+        "office" => install(&[OFFICE])?,
         "small-std" => drop(wasm_target::small()),
         "wasm-opt" => drop(wasm_opt::ensure()?),
         "browser" => install(&[CHROMIUM, CHROMEDRIVER, FIREFOX])?,

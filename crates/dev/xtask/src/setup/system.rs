@@ -1,4 +1,5 @@
-//! The programs that come as packages of the system: browsers, their drivers, node and Python.
+//! The programs that come as packages of the system: browsers, their drivers, node, Python and
+//! LibreOffice.
 //!
 //! **Invariant:** only `cargo xtask setup` installs one. Every other command names what is missing.
 
@@ -41,6 +42,8 @@ pub(super) const WEBKIT: Program = Program {
     packages: &["webkit2gtk-driver", "webkitgtk-webdriver"],
 };
 pub(super) const XVFB: Program = Program { names: &["Xvfb"], variable: None, packages: &["xvfb"] };
+pub(super) const OFFICE: Program =
+    Program { names: &["soffice"], variable: None, packages: &["libreoffice-calc"] };
 pub(super) const NODE: Program =
     Program { names: &["node"], variable: None, packages: &["nodejs"] };
 pub(super) const NPM: Program = Program { names: &["npm"], variable: None, packages: &["npm"] };

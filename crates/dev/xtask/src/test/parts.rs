@@ -39,6 +39,11 @@ impl Part {
         Self { shard: Shard { number, count }, ..self }
     }
 
+    const fn program(name: &'static str, number: usize) -> Self {
+        let about = "a share of `enxame`: grading, recovery and verdicts";
+        Self::native(name, about, &["runner/integration"]).shard(number, 3)
+    }
+
     const fn chromium(name: &'static str, number: usize) -> Self {
         Self::of(name, "a share of the end-to-end tests, in Chromium", &["journeys"])
             .shard(number, 4)
@@ -86,7 +91,9 @@ pub(super) const PARTS: &[Part] = &[
         "every lesson, draw, translation, mutation and attempt",
         &["runner/attempts", "runner/lessons", "runner/messages", "runner/mutations"],
     ),
-    Part::native("program", "`enxame`: grading, recovery and verdicts", &["runner/integration"]),
+    Part::program("program-1", 1),
+    Part::program("program-2", 2),
+    Part::program("program-3", 3),
     Part::native(
         "teaching",
         "the coach, the recorder and the rehearsal",

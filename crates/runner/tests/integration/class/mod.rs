@@ -17,6 +17,8 @@ mod outputs;
 mod oversized;
 mod owners;
 mod rules;
+mod sittings;
+mod spreadsheets;
 mod systems;
 mod terms;
 mod versions;
