@@ -12,9 +12,9 @@ const LESSON: &str = "---\nid: aula\ntitle: Três nós\ncluster: 1 manager, 2 wo
     ## Liste\n\n```check\nstep liste\nran \"docker node ls\" -> Liste os nós.\n```\n\
     ```solution\nroot@node1 $ docker node ls\n```\n";
 
-fn work(name: &str, text: &str, line: &str) -> String {
+fn work(seed: u64, name: &str, text: &str, line: &str) -> String {
     let act = json!({"t": 30_000_000, "d": {"i": {"Line": {"machine": "node1", "line": line}}}});
-    let head = json!({"seed": name.len(), "text": text});
+    let head = json!({"seed": seed, "text": text});
     json!({"enxame": 2, "lesson": "a.md", "head": head, "acts": [act], "now": 31_000_000,
         "name": name})
     .to_string()
@@ -39,8 +39,8 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     journey.wait_for_text("[data-notice]", "node1: /root/compose.yml")?;
     run(&journey, "wc -c compose.yml", "6 compose.yml")?;
 
-    let ana = work("Ana", LESSON, "docker node ls");
-    let beto = work("Beto", &LESSON.replace("node ls", "ps"), "docker ps");
+    let ana = work(1, "Ana", LESSON, "docker node ls");
+    let beto = work(2, "Beto", &LESSON.replace("node ls", "ps"), "docker ps");
     let cut = "{\"enxame\":2,\"les";
     journey.drop_on("body", &[("a.json", &ana), ("b.json", &beto), ("c.json", cut)])?;
     journey.wait_for_text(".class", "c.json: arquivo cortado")?;
@@ -65,7 +65,8 @@ fn files_reach_a_machine_and_a_class_is_graded() -> Result<()> {
     let csv = journey.offered_text()?;
     ensure!(csv.contains("Ana;Três nós;1;1;") && csv.contains("Beto;Três nós;0;1;"), "{csv}");
 
-    let with_key = ana.replace("\"name\":\"Ana\"", "\"name\":\"Davi\",\"key\":\"26\"");
+    let davi = work(3, "Davi", LESSON, "docker node ls");
+    let with_key = davi.replace("\"name\":\"Davi\"", "\"name\":\"Davi\",\"key\":\"26\"");
     let [own, copy] = ["Davi_1", "Eva_2"].map(|who| format!("{who}_assignsubmission_file_a.json"));
     journey.drop_on("body", &[(&own, &with_key), (&copy, &with_key)])?;
     journey.press(".question[data-open=true] [data-choice=copied]")?;
