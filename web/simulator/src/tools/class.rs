@@ -155,7 +155,9 @@ impl Grading {
                 }
             }
             let (done, all) = self.class.borrow().progress();
-            if told.replace((done, all)) != Some((done, all)) {
+            // The progress replaces the table, which should stay when no replay is left to run.
+            let is_replayed = all > 0 && done == all;
+            if !is_replayed && told.replace((done, all)) != Some((done, all)) {
                 host::tell(news(Counted::Running(done, all)));
             }
             TimeoutFuture::new(0).await;

@@ -115,8 +115,11 @@ fn results(language: Language, report: &Rc<Report>, dispatch: &Callback<Action>)
             gradebook::gradebook(language, report, dispatch),
         ]);
     }
-    report.sheets().iter().for_each(|sheet| lesson(language, sheet, &mut out));
-    out.extend(files(language, report));
+    // Yew matches children by position, so a changing number of them would close the open rows.
+    let mut details = Vec::new();
+    report.sheets().iter().for_each(|sheet| lesson(language, sheet, &mut details));
+    details.extend(files(language, report));
+    out.push(tag("div", &[], details));
     out
 }
 
