@@ -41,10 +41,14 @@ impl<'c> Compared<'c> {
         // Piped lines come at the same instants for everybody. A copy keeps its draw and its date.
         let has_draws = self.text.has_draws || other.text.has_draws;
         let has_own_draw = has_draws && self.work.head.seed != other.work.head.seed;
-        let dates = self.work.record.begun.zip(other.work.record.begun);
-        let has_own_date = dates.is_some_and(|(own, theirs)| own != theirs);
-        let is_own = has_own_draw || has_own_date && self.may_be_piped() && other.may_be_piped();
+        let may_be_piped = self.may_be_piped() && other.may_be_piped();
+        let is_own = has_own_draw || may_be_piped && self.began_apart_from(other);
         !is_own && is_same_log(&self.log, &other.log)
+    }
+
+    fn began_apart_from(&self, other: &Self) -> bool {
+        let dates = self.work.record.begun.zip(other.work.record.begun);
+        dates.is_some_and(|(own, theirs)| own != theirs)
     }
 
     /// Whether no command was typed key by key.
@@ -61,7 +65,8 @@ impl<'c> Compared<'c> {
         if self.work.head.seed != other.work.head.seed || is_exam != other.text.is_exam() {
             return false;
         }
-        if !is_exam && !self.has_timing_of(other) {
+        // A separate sitting is no copy. One under a classmate's ID has its own question.
+        if self.began_apart_from(other) || !is_exam && !self.has_timing_of(other) {
             return false;
         }
         // Honest students share a seed in a lesson with `seed:`, and in an exam if their names or

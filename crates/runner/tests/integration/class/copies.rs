@@ -138,6 +138,23 @@ fn ids_that_differ_only_in_punctuation_are_a_question() {
 }
 
 #[test]
+fn a_copied_exam_does_not_involve_a_namesake_with_the_same_seed() {
+    let text = &super::as_exam();
+    let sitting = |number, key| Sitting { text, ..Sitting::new(number) }.by("Ana Lima", key);
+    let original = sitting(1, "ana.lima@example.org");
+    let files = [
+        file("a.json", &original),
+        file("b.json", &sitting(2, "analima@example.org")),
+        ("c.json".to_owned(), all_of(&Student::new("Eva", "1"), &[original])),
+    ];
+    let choices = ["É de Ana Lima (ana.lima@", "yes", "separate"];
+    let mut rows = sheet_rows(&answered(class_of(&[("aula.md", text)], &files), &choices));
+    rows.sort();
+    let honest = ["ana.lima@example.org,Ana Lima,10.0", "analima@example.org,Ana Lima,10.0"];
+    assert_eq!(rows, ["1,Eva,0.0", honest[0], honest[1]]);
+}
+
+#[test]
 fn a_classmates_file_that_was_only_saved_again_is_remarked() {
     let work = Sitting::new(1).by("Ana", "1");
     let mut saved_again = work.clone();
