@@ -102,7 +102,7 @@ pub(crate) struct Dispute<'d> {
 pub(crate) enum Settlement {
     /// One for each of its works.
     Verdicts(Vec<Verdict>),
-    /// The works at these places are one student's, who has corrected a name or an ID.
+    /// One student handed in both of these submissions, after correcting a name or an ID.
     SameStudent([usize; 2]),
 }
 

@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 
 const DIGITS: usize = 32;
-/// Releases up to 1.4 printed so many, of a hash of the whole files.
+/// The length of the codes of releases up to 1.4, which hashed whole files.
 const FORMER_DIGITS: usize = 14;
 
 /// What the files say of a code.

@@ -68,7 +68,7 @@ pub(crate) struct Inputs {
 }
 
 impl Inputs {
-    /// Takes a file that lies within so many archives.
+    /// Adds a file. `archives` is its nesting depth, 0 for a loose file.
     pub(crate) fn add_within(&mut self, archives: u8, file: &str, bytes: Result<&[u8], &str>) {
         let moodle_folder = submission_path::submission(file);
         if file.ends_with('/') {

@@ -66,7 +66,7 @@ pub struct MoodleSheet {
 
 impl MoodleSheet {
     /// The names of the files for some sheets. A single one takes `name` itself. Among several,
-    /// a name follows from the sheet's kind of key and its lesson, whoever else is in the class.
+    /// each name depends only on the sheet's kind of ID and its lesson, so exports repeat it.
     #[must_use]
     pub fn file_names(sheets: &[Self], name: &str) -> Vec<String> {
         if sheets.len() == 1 {

@@ -30,7 +30,7 @@ enum Stage {
 /// The root component.
 #[component]
 pub(crate) fn Welcome() -> Html {
-    // An exam asks by itself, without showing who has been here.
+    // An exam's entrance has its own form, which shows no earlier student's name.
     let is_left_to_exam = || address::names_exam() && take_seat(Answer::Newcomer);
     let must_ask = || frame::can_be_shared() && Seat::must_ask() && !is_left_to_exam();
     let stage = use_state(|| if must_ask() { Stage::Asking } else { Stage::Answered });

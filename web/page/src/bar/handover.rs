@@ -35,7 +35,7 @@ pub(super) fn HandoverQuestion(Props { language, handover, dispatch }: &Props) -
     if let Newcomer::Named(student, then) = newcomer {
         buttons.push(button("rename", same, WorkCommand::Rename(student.clone(), then.clone())));
     }
-    // Most first names are those of a student at their own device, who has done all the work.
+    // On a personal device all the work belongs to one student, so that answer comes first.
     let is_first_name = handover.present.identity().is_empty() && !handover.is_known;
     let all_mine = if is_first_name && buttons.len() > 1 { buttons.pop() } else { None };
     let seeds = Vec::from_iter(unsigned.iter().map(|work| work.entry.summary.head.seed));

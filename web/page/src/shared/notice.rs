@@ -59,7 +59,7 @@ pub(crate) enum Notice {
     Whose { arrival: Arrival, signer: Student, present: Student, may_be_another: bool },
     /// The page asks which of the work here is a newcomer's.
     Handover(Box<Handover>),
-    /// The student's work goes once they have this file. So many works are not in it, and stay.
+    /// Confirms deleting the work in this file. `left_out` counts the other works, which stay.
     /// Without any work of theirs there is no file.
     ConfirmLeaving { file: Option<String>, left_out: usize },
     /// The browser does not give out what is kept in this place now; nothing of it was touched.

@@ -89,7 +89,7 @@ fn as_exam() -> String {
     LESSON.replace("limit:", "exam: yes\ndraw:\n  n: 100..999\nlimit:").replace("Um", "Um {n}")
 }
 
-/// The student leaves a question of an exam behind, just after typing so many commands.
+/// Inserts the skip of an exam question after the first `commands` commands.
 fn skipping(mut work: Work, commands: usize) -> Work {
     let at = work.inputs[commands - 1].at + 500_000;
     let skip = TimedInput { at, input: UserInput::Skip, bindings: None, continues: false };

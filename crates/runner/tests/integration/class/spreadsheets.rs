@@ -55,7 +55,7 @@ fn libreoffice_finds_the_same_ids_accents_and_grades() {
         }
         assert_eq!(rows[3][18], "você deu a nota 7,5 (=1+1)");
     }
-    // Moodle needs bare IDs, so whoever opens its sheet gives the first column the format "text".
+    // Moodle needs bare IDs. The first column is imported as text, to keep their leading zeros.
     grade("--moodle --max 10 -o notas.csv");
     let rows = opened(&folder.join("notas.csv"), "44,34,76,1,1/2,1033");
     assert_eq!((rows.len(), &*rows[0][0]), (4, "ID number"));
