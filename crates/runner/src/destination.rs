@@ -1,11 +1,7 @@
 //! Writes every file that `enxame` makes, so that no command loses a user's file.
 
-use crate::bounded;
+use crate::consent;
 use anyhow::{Context, Result, ensure};
-use grading::is_work;
-use lesson::Lesson;
-use lesson::format::encoding::decode_lossy;
-use lesson::format::{course, saved};
 use locale::say;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -29,10 +25,8 @@ pub(crate) fn protect_input(path: &Path) {
 /// Which existing file an output may replace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Replace {
-    /// None, because people edit what this command writes.
-    Nothing,
-    /// An earlier report or package, but no lesson, course or saved work.
-    Generated,
+    /// One that the user agrees to lose.
+    IfAgreed,
     /// Any file but an input.
     Anything,
     /// The input that the command is meant to update.
@@ -54,22 +48,31 @@ impl Destination {
         self.output.as_deref()
     }
 
-    /// Refuses now what [`Self::deliver`] would refuse later.
-    pub(crate) fn check(&self, replace: Replace) -> Result<()> {
-        self.file().map_or(Ok(()), |file| check(file, replace.unless_forced(self.force)))
+    /// Refuses now a file that could not be written whatever its content.
+    pub(crate) fn check(&self) -> Result<()> {
+        self.file().map_or(Ok(()), |file| check(file, Replace::Anything))
+    }
+
+    /// Gets the consent to replace the file, before work that a later refusal would lose.
+    pub(crate) fn reserve(self) -> Result<Self> {
+        self.check()?;
+        if !self.force {
+            confirm(&Vec::from_iter(self.file().filter(|file| has_content(file))))?;
+        }
+        Ok(Self { force: true, ..self })
     }
 
     /// Writes a text to the file, or else to `out`.
-    pub(crate) fn deliver(&self, out: &mut impl Write, text: &str, replace: Replace) -> Result<()> {
+    pub(crate) fn deliver(&self, out: &mut impl Write, text: &str) -> Result<()> {
         let Some(file) = self.file() else { return Ok(out.write_all(text.as_bytes())?) };
-        write(file, text.as_bytes(), replace.unless_forced(self.force))?;
+        write(file, text.as_bytes(), Replace::of_flag(self.force))?;
         Ok(writeln!(io::stderr(), "{}", file.display())?)
     }
 }
 
 impl Replace {
-    pub(crate) const fn unless_forced(self, force: bool) -> Self {
-        if force { Self::Anything } else { self }
+    pub(crate) const fn of_flag(force: bool) -> Self {
+        if force { Self::Anything } else { Self::IfAgreed }
     }
 }
 
@@ -82,32 +85,45 @@ pub(crate) fn check(path: &Path, replace: Replace) -> Result<()> {
         return Ok(());
     }
     ensure!(!path.metadata()?.permissions().readonly(), say!("enxame.error.read-only", file));
-    if replace == Replace::Input {
-        return Ok(());
-    }
-    ensure!(!inputs().contains(&path.canonicalize()?), say!("enxame.error.is-input", file));
-    let is_kept = replace == Replace::Nothing || replace == Replace::Generated && is_authored(path);
-    // `mktemp` and a shell's `touch` leave an empty file, which holds nothing to lose.
-    ensure!(!is_kept || path.metadata()?.len() == 0, say!("enxame.error.needs-force", file));
+    let is_input = inputs().contains(&path.canonicalize()?);
+    ensure!(replace == Replace::Input || !is_input, say!("enxame.error.is-input", file));
     Ok(())
 }
 
-/// Whether a file holds what no command can make again: a teacher's text or a student's work.
-pub(crate) fn is_authored(path: &Path) -> bool {
-    if course::is_file_name(&path.file_name().unwrap_or_default().to_string_lossy()) {
-        return true;
+/// Fails unless all these files may be written. It asks one question for all, and writes nothing.
+pub(crate) fn approve(files: &[(&Path, &[u8])], replace: Replace) -> Result<()> {
+    let mut replaced = Vec::new();
+    for (path, _) in files.iter().filter(|(path, bytes)| !holds(path, bytes)) {
+        check(path, replace)?;
+        replaced.extend(has_content(path).then_some(*path));
     }
-    let bytes = bounded::peek(path, bounded::MAX_TEXT_MB).unwrap_or_default();
-    let text = decode_lossy(&bytes);
-    is_work(&text) || saved::is_lesson(&text) && !Lesson::header(&text).is_student_edition
+    if replace == Replace::IfAgreed { confirm(&replaced) } else { Ok(()) }
+}
+
+fn confirm(replaced: &[&Path]) -> Result<()> {
+    let count = replaced.len();
+    let file = Vec::from_iter(replaced.iter().map(|path| path.display().to_string())).join(", ");
+    let is_agreed = count == 0 || consent::ask(&say!("enxame.replace", file, count))?;
+    ensure!(is_agreed, say!("enxame.error.needs-force", file, count));
+    Ok(())
+}
+
+/// `mktemp` and a shell's `touch` leave an empty file, which holds nothing to lose.
+fn has_content(path: &Path) -> bool {
+    path.metadata().is_ok_and(|old| old.is_file() && old.len() > 0)
+}
+
+fn holds(path: &Path, bytes: &[u8]) -> bool {
+    let has_size = |old: fs::Metadata| old.is_file() && old.len() == bytes.len() as u64;
+    path.metadata().is_ok_and(has_size) && fs::read(path).is_ok_and(|old| old == bytes)
 }
 
 /// Afterwards the file has its old content or the new one, never a part of either.
 pub(crate) fn write(path: &Path, bytes: &[u8], replace: Replace) -> Result<()> {
-    if path.is_file() && fs::read(path).is_ok_and(|old| old == bytes) {
+    if holds(path, bytes) {
         return Ok(());
     }
-    check(path, replace)?;
+    approve(&[(path, bytes)], replace)?;
     write_atomically(path, bytes).with_context(|| path.display().to_string())
 }
 

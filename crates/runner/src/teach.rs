@@ -1,6 +1,6 @@
 //! The commands for teachers: they read files, call [`authoring`], and print.
 
-use crate::destination::{Destination, Replace};
+use crate::destination::Destination;
 use crate::report::Format;
 use crate::words::{self, read_or_translate};
 use crate::{bounded, check, course_file, export, grade, play, publish, real};
@@ -149,8 +149,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             }
             let file = output.unwrap_or(file);
             let to = Destination { output: (file != Path::new("-")).then_some(file), force };
-            to.check(Replace::Nothing)?;
-            to.deliver(out, &text, Replace::Nothing)?;
+            to.deliver(out, &text)?;
             to.file().map_or(Ok(()), course_file::enlist)?;
         }
         Teach::Check { json, format, quick, paths, real } => {
@@ -171,7 +170,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
         Teach::Record { work, title, cluster, docker, lessons, to } => {
             let work = work.as_deref().map(read_work).transpose()?;
             // A refusal after the session would lose the recording.
-            to.check(Replace::Nothing)?;
+            let to = if work.is_none() { to.reserve()? } else { to };
             let recorded = match work {
                 Some(work) => authoring::record(&work, &lesson_of(&work, &lessons)?, &title)?,
                 None => play::record(out, &cluster, docker, &title)?,
@@ -187,7 +186,7 @@ pub fn run(out: &mut impl Write, command: Teach) -> Result<bool> {
             let (file, folder) = (page.display().to_string(), crate::page_folder::of(&page));
             let imported = authoring::import(&file, &text, folder, cluster.as_ref(), docker);
             if imported.steps > 0 {
-                to.deliver(out, &imported.text, Replace::Nothing)?;
+                to.deliver(out, &imported.text)?;
             }
             return tell(&imported.left);
         }
@@ -300,7 +299,7 @@ pub(crate) fn deliver_recorded(
     to: &Destination,
     mut recorded: authoring::Recorded,
 ) -> Result<bool> {
-    to.deliver(out, &recorded.text, Replace::Nothing)?;
+    to.deliver(out, &recorded.text)?;
     if let Some(file) = to.file() {
         recorded.found.iter_mut().for_each(|finding| finding.file = file.display().to_string());
     }

@@ -2,13 +2,14 @@
 
 use super::Options;
 use crate::bounded::{self, MAX_ARCHIVE_MB, MAX_TEXT_MB};
+use crate::course_file;
 use crate::teach::{parse_lesson, read};
 use crate::words::{self, Translation};
-use crate::{course_file, destination};
 use anyhow::{Context, Result, ensure};
 use grading::{Class, MoodleSheet, OwnFile, Role, has_ending, is_visible, may_hold_work};
 use lesson::Course;
 use lesson::format::course::{self, Route};
+use lesson::format::encoding::decode_lossy;
 use lesson::format::encoding::{FIRST_BYTES, is_binary};
 use lesson::format::path::from_link;
 use locale::say;
@@ -79,14 +80,12 @@ impl Options {
         let is_output =
             |output: &Path| resolved.is_some() && output.canonicalize().ok() == resolved;
         let name = file.to_string_lossy();
-        let is_sheet = || {
-            let bytes = bounded::peek(file, MAX_TEXT_MB).unwrap_or_default();
-            MoodleSheet::is_sheet(&String::from_utf8_lossy(&bytes))
-        };
+        let text = || decode_lossy(&bounded::peek(file, MAX_TEXT_MB).unwrap_or_default());
+        let is_sheet = || MoodleSheet::is_sheet(&text());
         !self.paths.iter().any(|named| named == file)
             && (self.to.file().is_some_and(is_output) || has_ending(&name, "csv") && is_sheet())
             && !has_ending(&name, "zip")
-            && !destination::is_authored(file)
+            && !grading::is_work(&text())
     }
 }
 

@@ -6,7 +6,7 @@ mod sheets;
 mod table;
 
 use crate::clock;
-use crate::destination::{Destination, Replace};
+use crate::destination::Destination;
 use anyhow::{Context, Result, bail, ensure};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use grading::{Class, Decimal, Decisions, Graded, Maximum, Report, Row, StudentRow, Task};
@@ -77,7 +77,7 @@ impl Options {
     pub(crate) fn run(&self, out: &mut impl Write) -> Result<bool> {
         let mut decisions = self.decide.load()?;
         let mut class = self.class()?;
-        self.to.check(Replace::Generated)?;
+        self.to.check()?;
         let mut report = self.grade(&mut class, &decisions);
         let (who, lesson) = (self.student.as_deref(), self.only.as_deref());
         if let Some(decision) = self.decide.new_decision(&report, who, lesson)? {
@@ -88,7 +88,7 @@ impl Options {
         if let Some(verification) = &report.verification {
             let lessons = verification.lessons.iter().map(|lesson| format!("  {lesson}\n"));
             let text = format!("{}\n{}", verification.sentence, String::from_iter(lessons));
-            self.to.deliver(out, &text, Replace::Generated)?;
+            self.to.deliver(out, &text)?;
             return Ok(!verification.lessons.is_empty());
         }
         self.ask(&report)?;
@@ -100,7 +100,7 @@ impl Options {
         }
         let mut text = Vec::new();
         self.print(&mut text, &report)?;
-        self.to.deliver(out, &String::from_utf8(text)?, Replace::Generated)?;
+        self.to.deliver(out, &String::from_utf8(text)?)?;
         Ok(report.is_settled())
     }
 

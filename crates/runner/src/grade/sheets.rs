@@ -34,11 +34,8 @@ pub(super) fn save(
     let name = output.file_name().unwrap_or_default().to_string_lossy();
     let names = MoodleSheet::file_names(sheets, &name);
     let files = Vec::from_iter(names.iter().map(|name| output.with_file_name(name)));
-    for file in &files {
-        let is_filled_in = MoodleSheet::would_lose_keys(sheets, &text_of(file));
-        let replace = if is_filled_in { Replace::Nothing } else { Replace::Generated };
-        destination::check(file, replace.unless_forced(force))?;
-    }
+    let contents = files.iter().zip(sheets).map(|(file, sheet)| (&**file, sheet.csv.as_bytes()));
+    destination::approve(&Vec::from_iter(contents), Replace::of_flag(force))?;
     let is_stale = |file: &PathBuf| {
         let own = file.file_name().unwrap_or_default().to_string_lossy();
         own.starts_with(name.trim_end_matches(".csv"))

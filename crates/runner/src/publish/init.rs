@@ -1,6 +1,5 @@
 //! `enxame init`: writes the repository with which a teacher's own site begins.
 
-use crate::destination::Replace;
 use anyhow::{Context, Result, ensure};
 use authoring::site::Files;
 use clap::Args;
@@ -39,7 +38,7 @@ impl Init {
         for path in paths() {
             ensure!(!path.exists(), say!("enxame.error.file-exists", file = path.display()));
         }
-        super::write(&self.folder, &files, Replace::Nothing)?;
+        super::write(&self.folder, &files)?;
         Ok(paths().try_for_each(|path| writeln!(out, "{}", path.display()))?)
     }
 

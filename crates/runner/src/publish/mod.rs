@@ -21,7 +21,7 @@ use lesson::format::path::from_link;
 use lesson::{Course, Lesson, Severity};
 use locale::{Language, say};
 use page::Page;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -41,6 +41,8 @@ pub struct OwnSite {
     page: PathBuf,
     #[arg(short, long, default_value = "site", help = say!("enxame.help.site.output"))]
     output: PathBuf,
+    #[arg(long, help = say!("enxame.help.force"))]
+    force: bool,
     #[arg(long, help = say!("enxame.help.site.serve"))]
     serve: bool,
     #[arg(long, default_value_t = 8080, requires = "serve", help = say!("enxame.help.site.port"))]
@@ -56,7 +58,7 @@ impl OwnSite {
         let source = Source::of_course(&self.course)?;
         let Some(students) = source.proven(out, self.format, &page)? else { return Ok(false) };
         let files = page.with_course(&students, Host::Web)?;
-        replace_site(&self.output, &files)?;
+        replace_site(&self.output, &files, Replace::of_flag(self.force))?;
         let mut told = std::io::stderr();
         writeln!(told, "{}", say!("enxame.site.written", folder = self.output.display()))?;
         if self.serve {
@@ -104,11 +106,13 @@ impl Scorm {
         let bytes = archive::pack(&files).map_err(Error::msg)?;
         let mut told = std::io::stderr();
         let path = self.output.clone().unwrap_or_else(|| scorm::file_name(&students).into());
-        let replace = Replace::Generated.unless_forced(self.force);
-        destination::write(&path, &bytes, replace)?;
+        let copy = self.output.is_none().then_some(Path::new(LAST_PACKAGE));
+        let outputs = Vec::from_iter([&*path].into_iter().chain(copy).map(|path| (path, &*bytes)));
+        destination::approve(&outputs, Replace::of_flag(self.force))?;
+        destination::write(&path, &bytes, Replace::Anything)?;
         writeln!(told, "{} ({} kB)", path.display(), bytes.len().div_ceil(1000))?;
-        if self.output.is_none() {
-            destination::write(Path::new(LAST_PACKAGE), &bytes, replace)?;
+        if let Some(copy) = copy {
+            destination::write(copy, &bytes, Replace::Anything)?;
             writeln!(told, "{}", say!("scorm.copy", file = LAST_PACKAGE))?;
         }
         if let Some(warning) = scorm::exam_warning(&files, &students).map_err(Error::msg)? {
@@ -184,16 +188,16 @@ impl Source {
 }
 
 /// Writes a site over an earlier one, and refuses a folder that holds something else.
-fn replace_site(folder: &Path, files: &Files) -> Result<()> {
+fn replace_site(folder: &Path, files: &Files, replace: Replace) -> Result<()> {
     let earlier = earlier_files(folder)?;
-    let paths = BTreeSet::from_iter(files.iter().map(|(path, _)| folder.join(path)));
-    for path in earlier.union(&paths).filter(|path| path.exists()) {
-        // The earlier site's lessons are copies, but any other lesson there is somebody's own.
-        let replace = if earlier.contains(path) { Replace::Anything } else { Replace::Generated };
-        destination::check(path, replace)?;
+    let new = BTreeMap::from_iter(files.iter().map(|(path, bytes)| (folder.join(path), &**bytes)));
+    for path in earlier.iter().filter(|path| path.exists()) {
+        destination::check(path, Replace::Anything)?;
     }
-    write(folder, files, Replace::Anything)?;
-    for path in earlier.difference(&paths).filter(|path| path.exists()) {
+    let foreign = new.iter().filter(|(path, _)| path.exists() && !earlier.contains(*path));
+    destination::approve(&Vec::from_iter(foreign.map(|(path, bytes)| (&**path, *bytes))), replace)?;
+    write(folder, files)?;
+    for path in earlier.iter().filter(|path| path.exists() && !new.contains_key(*path)) {
         fs::remove_file(path).with_context(|| path.display().to_string())?;
     }
     Ok(())
@@ -209,12 +213,12 @@ fn earlier_files(folder: &Path) -> Result<BTreeSet<PathBuf>> {
     Ok(earlier.files.iter().map(|path| folder.join(path)).collect())
 }
 
-fn write(folder: &Path, files: &Files, replace: Replace) -> Result<()> {
+fn write(folder: &Path, files: &Files) -> Result<()> {
     for (path, bytes) in files {
         let path = folder.join(path);
         let parent = path.parent().unwrap_or(folder);
         fs::create_dir_all(parent).with_context(|| parent.display().to_string())?;
-        destination::write(&path, bytes, replace)?;
+        destination::write(&path, bytes, Replace::Anything)?;
     }
     Ok(())
 }

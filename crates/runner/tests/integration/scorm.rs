@@ -63,7 +63,7 @@ fn folder(name: &str, own: &str) -> PathBuf {
 /// Makes a package, and gives what the teacher is told.
 fn scorm(folder: &Path, args: &[&str]) -> String {
     let mut program = common::program();
-    program.current_dir(folder).args(["scorm", "--page", "page"]);
+    program.current_dir(folder).args(["scorm", "--force", "--page", "page"]);
     let output = program.args(args).output().expect("the program");
     assert!(output.status.success(), "{output:?}");
     String::from_utf8(output.stderr).expect("text")
@@ -93,6 +93,24 @@ fn a_package_is_named_after_its_title_and_keeps_the_released_name_too() {
     assert_eq!(read("scorm-redes-cia.zip"), read("meu.zip"));
     scorm(&folder, &["lessons/aula.md"]);
     assert_eq!(read("scorm-nós-1.zip"), read("scorm.zip"));
+}
+
+#[test]
+fn neither_a_package_nor_a_site_replaces_an_unrelated_file() {
+    for (line, file) in [
+        ("scorm -o mine.zip", "mine.zip"),
+        ("scorm", "scorm-redes-cia.zip"),
+        ("scorm", "scorm.zip"),
+        ("site", "site/index.html"),
+    ] {
+        let folder = folder("scorm-unrelated", &lesson("lang: pt-BR"));
+        fs::create_dir(folder.join("site")).unwrap();
+        fs::write(folder.join(file), "mine").unwrap();
+        let mut program = common::program();
+        let output = program.current_dir(&folder).args(line.split(' ')).arg("--page=page").output();
+        assert_eq!(output.unwrap().status.code(), Some(2), "{line}");
+        assert_eq!(fs::read_to_string(folder.join(file)).unwrap(), "mine");
+    }
 }
 
 #[test]

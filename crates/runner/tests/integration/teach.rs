@@ -598,7 +598,7 @@ fn a_package_counts_the_lessons_of_its_course_its_route_or_one_alone() {
     let course = "# A & B\n- [Curta](jobs.md)\n## Um\n- [M](minha-licao.md)\n- [J](jobs.md)\n";
     fs::write(folder.join("lessons/curso.md"), course).unwrap();
     let counted = |args: &[&str]| {
-        good(&folder, &[&["scorm"], args].concat(), "");
+        good(&folder, &[&["scorm", "--force"], args].concat(), "");
         let zip = fs::read(folder.join("scorm.zip")).unwrap();
         let files = authoring::archive::unpack(&zip, |_| true).unwrap();
         let text = |name| {

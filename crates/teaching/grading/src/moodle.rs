@@ -10,7 +10,6 @@ use super::spreadsheet::cell;
 use super::{Report, Row, StudentRow};
 use authoring::draft::write;
 use locale::{Language, say, text};
-use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
@@ -129,15 +128,6 @@ impl MoodleSheet {
         let first = text.trim_start_matches(['\u{feff}', '"']);
         KeyKind::ALL.into_iter().any(|kind| first.starts_with(moodle_field(kind)))
     }
-
-    /// Whether an earlier file has keys that the teacher must have typed: students still lack
-    /// theirs, and none of these sheets has them.
-    #[must_use]
-    pub fn would_lose_keys(sheets: &[Self], earlier: &str) -> bool {
-        let known = BTreeSet::from_iter(sheets.iter().flat_map(|sheet| keys_in(&sheet.csv)));
-        sheets.iter().any(|sheet| sheet.kind.is_none())
-            && keys_in(earlier).any(|key| !known.contains(key))
-    }
 }
 
 fn stem(name: &str, lesson: Option<&str>) -> String {
@@ -161,12 +151,6 @@ const fn moodle_field(kind: KeyKind) -> &'static str {
         KeyKind::Username => "Username",
         KeyKind::Number => "ID number",
     }
-}
-
-/// The first cells below a sheet's heading, also as a spreadsheet program saves them.
-fn keys_in(csv: &str) -> impl Iterator<Item = &str> {
-    let cells = csv.lines().skip(1).filter_map(|row| row.split([',', ';', '\t']).next());
-    cells.map(|cell| cell.trim_matches('"')).filter(|key| !key.is_empty())
 }
 
 impl Report {

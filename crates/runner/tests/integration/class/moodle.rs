@@ -98,7 +98,7 @@ fn a_name_keeps_its_kind_of_key_when_the_majority_changes() {
     grade_into_sheets(folder, &[]);
     let (name, late) = &files_of(&students)[2];
     fs::write(folder.join(name), late).unwrap();
-    assert_eq!(grade_into_sheets(folder, &[]), Some(1));
+    assert_eq!(grade_into_sheets(folder, &["--force"]), Some(1));
     assert_eq!(sheets_in(folder), ["notas-email.csv", "notas-matricula.csv"]);
     assert!(fs::read_to_string(folder.join("notas-matricula.csv")).unwrap().contains("3,Caio"));
 }

@@ -48,32 +48,62 @@ fn an_input_is_never_overwritten() {
 }
 
 #[test]
-fn a_lesson_or_a_work_is_replaced_only_by_force() {
-    let folder = folder("force");
-    for (line, file) in [
-        ("import page.md -o aula.md", "aula.md"),
-        ("record -o aula.md", "aula.md"),
-        ("new other -o page.md", "page.md"),
-        ("export aula.md -o exam.md", "exam.md"),
-        ("export aula.md -o class/ana.json", "class/ana.json"),
-        ("grade class aula.md -o exam.md", "exam.md"),
+fn no_command_replaces_an_unrelated_file() {
+    const UNRELATED: &str = "Notes of the term, which exist nowhere else.\n";
+    for (line, file, words) in [
+        ("import page.md -o notes.md", "notes.md", "--force"),
+        ("record -o notes.md", "notes.md", "--force"),
+        ("record class/ana.json --lessons aula.md -o notes.md", "notes.md", "--force"),
+        ("new notes", "notes.md", "--force"),
+        ("export aula.md -o stack.yml", "stack.yml", "--force"),
+        ("export exam.md --students -o notes.md", "notes.md", "--force"),
+        ("export aula.md --html -o notes.html", "notes.html", "--force"),
+        ("grade class --lessons aula.md --csv -o term.csv", "term.csv", "--force"),
+        ("grade class --lessons aula.md --json -o class/term.json", "class/term.json", "--force"),
+        (
+            "grade class --lessons aula.md --moodle --max 10 -o term.csv",
+            "term-matricula.csv",
+            "--force",
+        ),
+        ("grade class aula.md --decisions term.json --answer a=b", "term.json", "term.json"),
+        ("play aula.md --save term.json", "term.json", "term.json"),
+        ("translate aula.md --to en", "en/aula.txt", "aula.txt"),
+        ("init . --repository a/b", "README.md", "já existe"),
     ] {
-        assert_refused(&folder, line, file, "--force");
+        let folder = folder("unrelated");
+        fs::create_dir_all(folder.join("en")).unwrap();
+        fs::write(folder.join(file), UNRELATED).unwrap();
+        assert_refused(&folder, line, file, words);
     }
-    assert_eq!(run(&folder, "import page.md -o aula.md --force").0, 0);
-    assert!(fs::read_to_string(folder.join("aula.md")).unwrap().contains("--name web"));
 }
 
 #[test]
-fn a_report_is_regenerated_even_among_the_submissions() {
+fn a_report_is_replaced_by_force_or_by_itself_even_among_the_submissions() {
     let folder = folder("again");
     for (line, file) in [
         ("export aula.md --html -o handout.html", "handout.html"),
         ("grade class --lessons aula.md --json -o class/report.json", "class/report.json"),
     ] {
         fs::write(folder.join(file), "outdated").unwrap();
-        assert_eq!(run(&folder, line).0, 0, "{line}");
+        assert_eq!(run(&folder, &format!("{line} --force")).0, 0, "{line}");
         assert!(fs::read_to_string(folder.join(file)).unwrap().len() > 100);
+        assert_eq!(run(&folder, line).0, 0, "{line}");
+    }
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_terminal_is_asked_before_a_file_is_replaced() {
+    use std::process::Command;
+    let folder = folder("asked");
+    let line = format!("'{}' --lang=pt export aula.md -o page.md", env!("CARGO_BIN_EXE_enxame"));
+    for (answer, is_kept) in [("\n", true), ("s\n", false)] {
+        fs::write(folder.join("answer"), answer).unwrap();
+        let mut terminal = Command::new("script");
+        terminal.args(["--quiet", "--command", &line, "/dev/null"]).current_dir(&folder);
+        let output = terminal.stdin(fs::File::open(folder.join("answer")).unwrap()).output();
+        assert!(String::from_utf8(output.unwrap().stdout).unwrap().contains("Substituir? [s/N]"));
+        assert_eq!(fs::read_to_string(folder.join("page.md")).unwrap() == PAGE, is_kept);
     }
 }
 
@@ -86,7 +116,7 @@ fn a_replaced_file_keeps_its_link_and_its_mode() {
     fs::write(&target, "outdated").unwrap();
     fs::set_permissions(&target, fs::Permissions::from_mode(0o600)).unwrap();
     symlink("private.html", folder.join("link.html")).unwrap();
-    assert_eq!(run(&folder, "export aula.md --html -o link.html").0, 0);
+    assert_eq!(run(&folder, "export aula.md --html -o link.html --force").0, 0);
     assert!(fs::read_to_string(&target).unwrap().starts_with("<!doctype html>"));
     assert_eq!(target.metadata().unwrap().permissions().mode() & 0o777, 0o600);
 
