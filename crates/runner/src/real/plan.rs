@@ -69,7 +69,10 @@ impl<'a> Plan<'a> {
         if options.reset {
             writeln!(out, "{}\n", say!("enxame.real.plan.reset"))?;
         }
-        let files = self.lesson.files.iter().map(|(machine, path, _)| format!("{machine}:{path}"));
+        // Any file may act as root: a script through a pipe, or a stack through its mounts.
+        let files = self.lesson.files.iter().map(|(machine, path, content)| {
+            format!("{machine}:{path}\n{content}").trim_end().to_owned()
+        });
         section(out, &say!("enxame.real.plan.files"), files)?;
         section(out, &say!("enxame.real.plan.setup"), self.setup.iter().filter_map(listed))?;
         let solutions = self.solutions.iter().copied().filter_map(listed);

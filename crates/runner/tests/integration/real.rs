@@ -199,6 +199,15 @@ fn without_a_terminal_the_plan_is_listed_and_needs_yes() {
 }
 
 #[test]
+fn the_plan_shows_what_scripts_and_files_hold() {
+    let files = file_block("/etc/ssh/sshd_config.d/lab.conf", "PermitRootLogin yes")
+        + &file_block("/root/prepare", "ufw --force enable\ndocker volume prune -af");
+    let room = room("contents", &(with_setup("cat prepare | sh") + &files));
+    let pieces = ["lab.conf\n  > PermitRootLogin yes\n", "enable\n  > docker volume prune -af\n"];
+    expect_refusal(&room, &["play", "l.md"], &pieces);
+}
+
+#[test]
 fn a_terminal_is_asked_and_only_yes_continues() {
     let program = env!("CARGO_BIN_EXE_enxame");
     let line = format!("'{program}' --lang=pt check '{PLUG}' '{}'", ON_MOCKS.join("' '"));
