@@ -1,6 +1,10 @@
 //! Which values count as secrets in stacks, files and commands, and what replaces them.
 
-use rehearsal::passwords::{Finder, is_in_variable, mask, replace_in_stack};
+use rehearsal::passwords::{Examples, Finder, Secret, is_in_variable, mask};
+
+fn replace_in_stack(stack: &str) -> (Option<String>, Vec<Secret>) {
+    Examples::default().replace_in(stack)
+}
 
 fn values(read: impl FnOnce(&mut Finder)) -> Vec<String> {
     let mut finder = Finder::default();
@@ -48,6 +52,10 @@ fn a_password_in_any_place_of_a_stack_is_replaced_and_nothing_else_changes() {
         "healthcheck:\n  test: [CMD-SHELL, PGPASSWORD=hunter2 psql]",
         "command: |\n  PGPASSWORD=hunter2 psql",
         "command:\n  - PGPASSWORD=hunter2 psql",
+        "environment:\n  CHAVE_API: hunter2\n  CLAVEACCESO: hunter2\n  SEGREDO_JWT: hunter2",
+        "environment:\n  TS_AUTHKEY: hunter2",
+        "environment:\n  APP_KEYS: hunter2",
+        "environment:\n  API_TOKENS: hunter2",
         "# DB_PASSWORD: hunter2",
         "# command: mysql -phunter2",
         "environment:\n  DB_PASSWORD: hunter2\n  DB_PASSWORD: ${P}",
@@ -85,6 +93,9 @@ fn a_password_of_any_spelling_is_replaced() {
             "labels:\n  - a.basicauth.users=ana:#1",
         ),
         ("command: run https://0123456789abcdef0123@host", "command: run https://#1@host"),
+        ("environment: [ALERTS=https://hooks.example.org/T0/B0]", "environment: [ALERTS=#1]"),
+        ("environment: [X=q7Zr/2LmK9+pW4vTn8]", "environment: [X=#1]"),
+        ("environment: [X=http://a/9f86d081884c7d659a2f]", "environment: [X=http://a/#1]"),
         ("command: run ghp_0123456789abcdefghij", "command: run #1"),
         (
             "x-key: |\n  -----BEGIN PRIVATE KEY-----\n  MII\n  EvQ\n  -----END PRIVATE KEY-----",
@@ -127,6 +138,9 @@ fn names_paths_variables_and_switches_are_no_secrets() {
         "healthcheck:\n  test: mysqladmin ping -p$$MYSQL_ROOT_PASSWORD",
         "labels:\n  - traefik.http.services.a.loadbalancer.passHostHeader=1",
         "labels:\n  - traefik.http.routers.token.middlewares=auth",
+        "environment: [MAX_TOKENS=4096, CACHE=valkey, WEBHOOK_URL=https://example.org/]",
+        "environment: [BUCKET=node1-backup-2026-v2, CLASS=UsersRolesManagementService]",
+        "image: nginx@sha256:9f86d081884c7d659a2feaa0c55ad015",
         "# The password comes from a secret",
     ] {
         assert_eq!(replace_in_stack(&stack(lines)), (Some(stack(lines)), vec![]), "{lines}");

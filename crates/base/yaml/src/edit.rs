@@ -15,6 +15,7 @@ mod text;
 use crate::Dialect;
 use outline::{Entry, Kind, Node, Outline};
 use serde_json::Value;
+use std::ops::Range;
 use style::{Part, Style, block_scalar, indented, parts};
 use text::{BLANKS, Text};
 
@@ -62,6 +63,34 @@ pub fn line_of(text: &str, keys: &[&str]) -> (usize, u32) {
         node = &entry.value;
     }
     found
+}
+
+/// A scalar value as it stands in a text.
+pub struct Scalar {
+    /// The keys that lead to it. The items of a list share their list's path.
+    pub path: Vec<String>,
+    /// Its bytes, with its quotes.
+    pub span: Range<usize>,
+}
+
+/// The scalar values of the first document, in their order. An alias is none.
+#[must_use]
+pub fn scalars(text: &str) -> Option<Vec<Scalar>> {
+    fn collect(node: &Node, path: &mut Vec<String>, offset: usize, all: &mut Vec<Scalar>) {
+        if node.kind == Kind::Scalar && node.start < node.end {
+            return all
+                .push(Scalar { path: path.clone(), span: offset + node.start..offset + node.end });
+        }
+        for entry in &node.entries {
+            let depth = path.len();
+            path.extend(entry.key.clone());
+            collect(&entry.value, path, offset, all);
+            path.truncate(depth);
+        }
+    }
+    let (body, mut all) = (text.strip_prefix(BOM).unwrap_or(text), Vec::new());
+    collect(&Outline::of(body)?.top, &mut Vec::new(), text.len() - body.len(), &mut all);
+    Some(all)
 }
 
 /// One edit. Its methods return the whole new text.

@@ -5,13 +5,10 @@ use crate::read::plan::Source;
 use crate::read::setup::Declared;
 use crate::report::Fix;
 use crate::report::cause::{Keys, LABELS};
+use crate::report::diff::masked_diff;
 use api::Release;
 use serde_json::{Value, json};
-use similar::TextDiff;
 use yaml::Dialect;
-
-/// The unchanged lines that a diff shows around a change.
-const CONTEXT: usize = 2;
 
 #[derive(Clone)]
 pub(super) struct Draft<'a> {
@@ -143,9 +140,7 @@ impl<'a> Draft<'a> {
         for (Source { path, text: old }, wanted) in stack.given.sources.iter().zip(&self.files) {
             let text = yaml::edit::rewrite(old, wanted, dialect)?;
             if text != *old {
-                let lines = TextDiff::from_lines(old, &text);
-                diff +=
-                    &lines.unified_diff().context_radius(CONTEXT).header(path, path).to_string();
+                diff += &masked_diff(path, old, &text);
                 sources.push(Source { path: path.clone(), text });
             }
         }

@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `names` | which names and values suggest a secret |
+//! | `fields` | lists a stack's values, and knows which are harmless |
 //! | `documents` | walks parsed YAML and JSON |
 //! | `commands` | walks parsed shell commands |
 //! | `text` | scans what has no parser here: `.env` files, SQL, addresses, comments |
@@ -12,12 +13,15 @@
 
 mod commands;
 mod documents;
+mod fields;
 mod names;
 mod replace;
 mod text;
 
+pub(crate) use fields::is_location;
+pub use fields::{Field, fields};
 pub(crate) use names::is_secret_name;
-pub use replace::{is_word_of, mask, replace_in_stack};
+pub use replace::{Examples, is_word_of, mask};
 
 use std::collections::BTreeSet;
 
@@ -94,6 +98,8 @@ impl Finder {
     fn setting(&mut self, name: &str, value: &str) {
         if names::is_secret_setting(name, value) {
             self.add_lines(name, value);
+        } else if !names::is_identifier_name(name) && !value.contains("-----BEGIN ") {
+            names::random_parts(value).into_iter().for_each(|part| self.add(name, part));
         }
         self.value(value);
     }

@@ -15,22 +15,27 @@ pub(super) fn is_example(value: &str) -> bool {
     value.strip_prefix(EXAMPLE).is_some_and(|number| number.parse::<u32>().is_ok())
 }
 
-/// A stack file with examples for its secrets, and those secrets. Equal passwords stay equal and
-/// different ones different, so the file rehearses as before.
-///
-/// The text is `None` if a secret would remain, such as one that is folded over several lines.
-#[must_use]
-pub fn replace_in_stack(stack: &str) -> (Option<String>, Vec<Secret>) {
-    let (secrets, identifiers) = read(stack);
-    let mut numbers = BTreeMap::new();
-    let replaced = replace(stack, &secrets, &identifiers, |value| {
-        let next = numbers.len() + 1;
-        format!("{EXAMPLE}{}", numbers.entry(decoded(value)).or_insert(next))
-    });
-    let (remaining, _) = read(&replaced);
-    let parses = |text: &str| yaml::read(text.as_bytes(), yaml::Dialect::Stack, "").is_ok();
-    let is_complete = remaining.is_empty() && (parses(&replaced) || !parses(stack));
-    (is_complete.then_some(replaced), secrets)
+/// Gives each secret an example value. Equal passwords stay equal and different ones different, also
+/// across files, so a stack runs as before.
+#[derive(Default)]
+pub struct Examples {
+    numbers: BTreeMap<Vec<u8>, usize>,
+}
+
+impl Examples {
+    /// A file with examples for its secrets, and those secrets. The text is `None` if a secret would
+    /// remain, such as one that is folded over several lines.
+    pub fn replace_in(&mut self, file: &str) -> (Option<String>, Vec<Secret>) {
+        let (secrets, identifiers) = read(file);
+        let replaced = replace(file, &secrets, &identifiers, |value| {
+            let next = self.numbers.len() + 1;
+            format!("{EXAMPLE}{}", self.numbers.entry(decoded(value)).or_insert(next))
+        });
+        let (remaining, _) = read(&replaced);
+        let parses = |text: &str| yaml::read(text.as_bytes(), yaml::Dialect::Stack, "").is_ok();
+        let is_complete = remaining.is_empty() && (parses(&replaced) || !parses(file));
+        (is_complete.then_some(replaced), secrets)
+    }
 }
 
 /// A text with asterisks for these secrets.

@@ -3,8 +3,7 @@
 //! A value is replaced by `${NAME}`, so the text stays readable. Values that hide nothing stay:
 //! `1`, `latest`, and the names that the report shows anyway.
 
-use crate::passwords::{Finder, is_secret_name};
-use crate::read::file::pairs;
+use crate::passwords::{Field, Finder, fields, is_location, is_secret_name};
 use crate::read::setup::{Declared, Setup};
 use compose::Vars;
 use compose::value::labels;
@@ -24,6 +23,10 @@ const MIN_LENGTH: usize = 4;
 
 /// A shorter word may be the end of another. A longer one is also masked after an option like `-p`.
 const MIN_SUFFIX_LENGTH: usize = 6;
+
+/// A shorter word of a command or a label is more likely a program or an option than a secret.
+const MIN_UNUSUAL_LENGTH: usize = 8;
+const MIN_UNUSUAL_LOWER_CASE_LENGTH: usize = 13;
 
 /// The values to mask, each with its variable.
 #[derive(Default)]
@@ -75,6 +78,7 @@ impl Mask {
         let mut finder = Finder::default();
         for source in setup.plan.stacks.iter().flat_map(|stack| &stack.sources) {
             finder.file(&source.path, &source.text);
+            mask.add_unusual_words(&source.text);
         }
         finder.finish().iter().for_each(|secret| mask.add(&secret.name, &secret.value, true));
         for stack in &setup.stacks {
@@ -93,13 +97,25 @@ impl Mask {
     }
 
     fn add_service(&mut self, service: &Declared) {
-        let written = Vec::from_iter(service.written("/environment").flat_map(pairs));
         for (name, value) in labels(&service.body, "environment") {
-            let is_from_env_file = written.iter().all(|(own, _)| *own != name);
-            if is_from_env_file || is_secret_name(&name) {
+            let is_written =
+                service.written("/environment").any(|it| it.to_string().contains(&value));
+            if !(is_written && is_location(&name, &value)) {
                 self.add(&name, &value, is_secret_name(&name));
-            } else if let Some(password) = password_of_url(&value) {
-                self.add(&name, password, true);
+            }
+        }
+    }
+
+    /// A log must still name a missing program or a wrong option, so ordinary words stay.
+    fn add_unusual_words(&mut self, stack: &str) {
+        let is_unusual = |word: &&str| match word.chars().all(char::is_lowercase) {
+            true => word.len() >= MIN_UNUSUAL_LOWER_CASE_LENGTH,
+            false => word.len() >= MIN_UNUSUAL_LENGTH && !word.chars().all(char::is_uppercase),
+        };
+        for Field { name, span, is_harmless } in fields(stack) {
+            if !is_harmless && name != "#" {
+                let words = stack[span].split(|c: char| !c.is_alphanumeric()).filter(is_unusual);
+                words.for_each(|word| self.add(&name, word, false));
             }
         }
     }
@@ -133,17 +149,6 @@ impl Mask {
     /// Masks a sentence of the report. Its own words and numbers stay, even if a value equals one.
     pub(crate) fn sentence(&self, text: &str) -> String {
         self.replace(text, |found| (!found.is_prose(text)).then(|| found.variable.mention()))
-    }
-
-    /// Masks the secrets that a stack file spells out. `${NAME}` would read as the file's own text.
-    pub(crate) fn diff(&self, diff: &str) -> String {
-        let mask_line = |line: &str| {
-            self.replace(line, |Match { range, value, variable }| {
-                let is_assigned = line[..range.start].contains(&variable.name);
-                (variable.is_secret && (is_assigned || !is_plain(value))).then(|| "***".to_owned())
-            })
-        };
-        diff.split_inclusive('\n').map(mask_line).collect()
     }
 
     fn replace(&self, text: &str, replacement: impl Fn(&Match<'_>) -> Option<String>) -> String {

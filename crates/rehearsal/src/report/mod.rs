@@ -1,6 +1,7 @@
 //! What a rehearsal has found, as data.
 
 pub(crate) mod cause;
+pub(crate) mod diff;
 pub(crate) mod mask;
 pub mod outages;
 pub mod outline;
@@ -246,7 +247,7 @@ pub struct Finding {
 pub struct Fix {
     /// What changes, and what to look out for.
     pub text: String,
-    /// The change as a unified diff, in which secrets are masked.
+    /// The change as a unified diff, in which only harmless values are shown.
     pub diff: String,
     /// The files that change, with their new texts.
     pub sources: Vec<Source>,
@@ -267,7 +268,7 @@ pub struct JointFix {
 
 impl Fix {
     pub(crate) fn masked(self, mask: &Mask) -> Self {
-        Self { text: mask.sentence(&self.text), diff: mask.diff(&self.diff), ..self }
+        Self { text: mask.sentence(&self.text), ..self }
     }
 
     /// Its text, after the words that say how far it was tested.

@@ -11,6 +11,7 @@ mod notes;
 mod real;
 mod recovery;
 mod scorm;
+mod secrets;
 mod teach;
 mod translations;
 mod verdicts;

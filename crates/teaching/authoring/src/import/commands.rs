@@ -169,6 +169,9 @@ impl Maker {
             let message = say!("import.copied", path, machine);
             self.leave(line, "I310", message, say!("import.copied.help"));
         }
+        for message in &copied.replaced {
+            self.leave(line, "I310", message.clone(), say!("import.replaced.help"));
+        }
         for message in &copied.skipped {
             self.leave(line, "I310", message.clone(), say!("import.not-copied.help"));
         }

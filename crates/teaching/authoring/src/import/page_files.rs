@@ -1,6 +1,7 @@
 //! Copies the files that a command reads from the page's folder into the lab.
 //!
-//! **Invariant:** students can read every copied file, so none that may hold a secret is copied.
+//! **Invariant:** students can read every copied file, so a likely secret in it is replaced, and a
+//! file that may be a secret as a whole is not copied.
 
 use super::script::is_compose;
 use crate::draft::sandbox::Stage;
@@ -8,6 +9,7 @@ use crate::file_import::{Handed, choose_with_reasons};
 use crate::page_commands::inputs::{Input, Role, inputs};
 use lesson::format::encoding::{decode, is_binary};
 use locale::say;
+use rehearsal::passwords::Examples;
 use std::collections::{BTreeSet, VecDeque};
 use terminal::{MachineFile, Workbench, absolute};
 
@@ -36,6 +38,7 @@ pub(super) struct Beside {
     folder: Folder,
     /// The names of the files that some command uses as a secret.
     secrets: BTreeSet<String>,
+    examples: Examples,
 }
 
 /// What was copied for one command.
@@ -45,11 +48,13 @@ pub(super) struct Copied {
     pub(super) files: Vec<(String, String, String)>,
     /// A sentence for each file that was left out of a copied folder.
     pub(super) skipped: Vec<String>,
+    /// A sentence for each file in which secrets were replaced.
+    pub(super) replaced: Vec<String>,
 }
 
 impl Beside {
     pub(super) fn new<'l>(folder: Folder, lines: impl Iterator<Item = &'l str>) -> Self {
-        let mut beside = Self { folder, secrets: BTreeSet::new() };
+        let mut beside = Self { folder, secrets: BTreeSet::new(), examples: Examples::default() };
         lines.for_each(|line| beside.note_secrets(&inputs(line)));
         beside
     }
@@ -93,7 +98,7 @@ impl Beside {
             files.retain(|file| !exists(&file.path, machine, stage.workbench()));
             let is_copied = !files.is_empty();
             for (name, text) in self.texts(files) {
-                match text {
+                match text.and_then(|text| self.without_secrets(&name, &text, &mut copied)) {
                     Ok(text) => copied.files.push(stage.put_file(machine, &in_lab(&name), &text)),
                     Err(why) if name == path => return Err(say!("import.not-copied", name, why)),
                     Err(why) => copied.skipped.push(say!("import.not-copied", name, why)),
@@ -113,6 +118,25 @@ impl Beside {
             queue.extend(references);
         }
         Ok(copied)
+    }
+
+    fn without_secrets(
+        &mut self,
+        name: &str,
+        text: &str,
+        copied: &mut Copied,
+    ) -> Result<String, String> {
+        let (replaced, secrets) = self.examples.replace_in(text);
+        let replaced = replaced.ok_or_else(|| say!("import.not-copied.secret"))?;
+        if !secrets.is_empty() {
+            let names = BTreeSet::from_iter(secrets.iter().map(|secret| secret.name.as_str()));
+            copied.replaced.push(say!(
+                "import.replaced",
+                name,
+                secrets = Vec::from_iter(names).join(", ")
+            ));
+        }
+        Ok(replaced)
     }
 
     /// Each file's path, with its text or with the reason why it stays out of the lesson.

@@ -70,6 +70,23 @@ fn files_that_other_files_name_are_copied_and_no_others() {
 }
 
 #[test]
+fn a_password_in_a_copied_file_is_replaced_and_reported() {
+    let page = "```sh\ndocker config create a a.conf\ndocker config create b b.conf\n```\n";
+    let folder = course(
+        "beside-passwords",
+        &[
+            ("course/p.md", page),
+            ("course/a.conf", "port = 80\npassword = hunter2\n"),
+            ("course/b.conf", "CHAVE_API=abc123\nSENHA=hunter2\n"),
+        ],
+    );
+    let (lesson, ran) = import(&folder);
+    has_all(&lesson, &["port = 80\npassword = example_password_1\n"]);
+    has_all(&lesson, &["CHAVE_API=example_password_2\nSENHA=example_password_1\n"]);
+    has_all(&ran.err, &["na cópia de b.conf", "senha: CHAVE_API, SENHA"]);
+}
+
+#[test]
 fn secrets_and_files_outside_the_folder_are_never_copied() {
     let stack = "version: '3.8'\nservices:\n  web:\n    image: nginx\n    env_file: vars\n";
     let key = format!("-----BEGIN PRIVATE KEY-----\n{PRIVATE}");

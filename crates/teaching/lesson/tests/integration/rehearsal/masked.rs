@@ -36,7 +36,7 @@ fn values_from_files_are_masked_too() {
     for (keys, word, wanted) in [
         ("env_file: a.env", "-p$$OTHER", "-p${OTHER}"),
         ("environment: {DB_PASSWORD: hunter2}", "$$DB_PASSWORD", "${DB_PASSWORD}"),
-        ("environment: {URL: 'redis://a:hunter2@b'}", "$$URL", "redis://a:${URL}@b"),
+        ("environment: {URL: 'redis://a:hunter2@b'}", "$$URL", "diz: ${URL}"),
         ("secrets: [key]", "$$(cat /run/secrets/key)", "${key}"),
     ] {
         let service = format!("image: alpine, {keys}, command: [sh, -c, 'echo {word}; exit 1']");
