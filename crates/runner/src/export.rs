@@ -1,11 +1,11 @@
 //! `enxame export`: a lesson for printing, or the file that students get.
 
-use crate::destination::{Destination, Replace};
+use crate::destination::Destination;
 use crate::teach::{find_lesson, parse_lesson, tell, with_our_figures};
 use anyhow::Result;
 use authoring::lint;
 use authoring::readiness::Readiness;
-use lesson::format::edition::{for_students, in_mode};
+use lesson::format::edition::{LEAK, LEFT_OUT, for_students, in_mode};
 use lesson::{Diagnostic, Lesson, Mode, Severity};
 use locale::{Language, say};
 use std::io::Write;
@@ -39,7 +39,7 @@ impl Options {
             None => Some(self.book()?),
         };
         let Some(text) = exported else { return Ok(false) };
-        self.to.deliver(out, &text, Replace::Generated)?;
+        self.to.deliver(out, &text)?;
         Ok(true)
     }
 
@@ -49,9 +49,13 @@ impl Options {
         if self.students && !self.html && !self.markdown {
             let mut validation = Readiness::new(&name, &text);
             while validation.step() {}
-            return Ok(tell(&validation.errors())?.then(|| for_students(&text)));
+            return Ok(tell(&validation.findings())?.then(|| for_students(&text)));
         }
-        if !self.answers && !tell(&leaks(&name, &text, &lesson))? {
+        let mut found = if self.answers { Vec::new() } else { leaks(&name, &text, &lesson) };
+        if self.students && lesson.mode == Mode::Practice {
+            found.extend(lint::review_edition(&name, &text, &lesson, Mode::Homework));
+        }
+        if !tell(&found)? {
             return Ok(None);
         }
         let printed = self.printed(&name, &text)?;
@@ -78,10 +82,11 @@ impl Options {
     }
 }
 
-/// The errors after which a printout could show what its teacher meant to hide.
+/// The errors after which a printout could show what its teacher meant to hide, and the sections
+/// that it leaves out.
 fn leaks(name: &str, text: &str, lesson: &Lesson) -> Vec<Diagnostic> {
     let (_, mut found) = lint::review(name, text, &|_| true);
-    found.retain(|it| it.severity == Severity::Error);
-    found.retain(|it| lesson.is_teachers_only() || it.code == lint::LEAK);
+    found.retain(|it| it.severity == Severity::Error || it.code == LEFT_OUT);
+    found.retain(|it| lesson.is_teachers_only() || it.code == LEAK);
     found
 }

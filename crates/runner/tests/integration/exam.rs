@@ -395,16 +395,16 @@ fn editions() -> PathBuf {
     folder().join("../editions")
 }
 
-/// The `.1.3.txt` files are what `enxame export --students` of that release wrote.
+/// The `.txt` files are what `enxame export --students` of the release in their name wrote.
 #[test]
 fn an_edition_of_an_earlier_release_is_graded_as_the_teachers_own() {
-    for name in ["exam", "homework"] {
+    for (name, release) in [("exam", "1.3"), ("homework", "1.3"), ("messages", "1.4")] {
         let read = |file: String| fs::read_to_string(editions().join(file)).unwrap();
         let text = read(format!("{name}.md"));
         let mut work = sits(&text, 1, 5);
         work.now += 60_000_000;
         work.passed = Lesson::parse("", &text).unwrap().steps.len().try_into().ok();
-        work.head.text = Some(read(format!("{name}.1.3.txt")));
+        work.head.text = Some(read(format!("{name}.{release}.txt")));
         let row = rows(&text, &[work]).remove(0);
         assert_eq!((&*row.mark, &row.remarks[..]), ("10,0", &[][..]), "{name}");
     }
@@ -414,6 +414,13 @@ fn an_edition_of_an_earlier_release_is_graded_as_the_teachers_own() {
 fn a_lesson_that_was_handed_out_as_homework_is_graded_by_its_unchanged_file() {
     let practice = HOMEWORK.replace("exam: homework\n", "");
     let row = rows(&practice, &[sits(HOMEWORK, 1, 5)]).remove(0);
+    assert_eq!((&*row.mark, &row.remarks[..]), ("10,0", &[][..]));
+}
+
+#[test]
+fn work_from_before_the_homework_tick_is_graded_by_the_ticked_file() {
+    let practice = HOMEWORK.replace("exam: homework\n", "");
+    let row = rows(HOMEWORK, &[sits(&practice, 1, 5)]).remove(0);
     assert_eq!((&*row.mark, &row.remarks[..]), ("10,0", &[][..]));
 }
 

@@ -3,6 +3,7 @@
 
 use crate::lint;
 use crate::validation::{Extent, Validator};
+use lesson::format::edition::LEFT_OUT;
 use lesson::{Diagnostic, Severity};
 
 /// All of `enxame check` that can find an error. The ways that are derived by rule only warn.
@@ -28,12 +29,12 @@ impl Readiness {
         self.validator.as_mut().is_some_and(Validator::step)
     }
 
-    /// The errors so far.
+    /// The errors so far, and the sections that students do not get.
     #[must_use]
-    pub fn errors(&self) -> Vec<Diagnostic> {
+    pub fn findings(&self) -> Vec<Diagnostic> {
         let proven = self.validator.as_ref().map(Validator::found).unwrap_or_default();
         let mut found = lint::with_validation(&self.reviewed, proven);
-        found.retain(|finding| finding.severity == Severity::Error);
+        found.retain(|finding| finding.severity == Severity::Error || finding.code == LEFT_OUT);
         found
     }
 }

@@ -8,7 +8,7 @@ use super::submission_path::base;
 use authoring::translation;
 use lesson::checks::condition::Line;
 use lesson::format::attached;
-use lesson::format::edition::{for_students, in_mode};
+use lesson::format::edition::{for_students, homework_of_release_1_4, in_mode, with_homework};
 use lesson::format::saved::as_meant;
 use lesson::format::skim::Skimmed;
 use lesson::format::token::spans;
@@ -52,7 +52,7 @@ pub(crate) struct Text {
     pub(crate) has_fixed_seed: bool,
     steps: OnceLock<Vec<StepOutline>>,
     played: OnceLock<String>,
-    other_edition: OnceLock<String>,
+    other_editions: OnceLock<Vec<String>>,
     student_rules: OnceLock<Vec<String>>,
     lab: OnceLock<Vec<String>>,
     version: OnceLock<String>,
@@ -91,7 +91,7 @@ impl Text {
             text,
             steps: OnceLock::new(),
             played: OnceLock::new(),
-            other_edition: OnceLock::new(),
+            other_editions: OnceLock::new(),
             student_rules: OnceLock::new(),
             lab: OnceLock::new(),
             version: OnceLock::new(),
@@ -130,13 +130,19 @@ impl Text {
         self.played.get_or_init(|| comparable(&for_students(&self.text)))
     }
 
-    /// What else students may have got: a practice lesson can be handed out as homework, and an
-    /// earlier release made another edition of an exam or a homework.
-    fn other_edition(&self) -> &str {
-        self.other_edition.get_or_init(|| match self.mode {
-            _ if self.is_student_edition => self.text.clone(),
-            Mode::Practice => in_mode(&self.text, Mode::Homework),
-            Mode::Homework | Mode::Exam => former_edition::of(&self.text, self.mode),
+    /// What else students may have got: a lesson can be handed out for practice or as homework, and
+    /// earlier releases made other editions of an exam or a homework.
+    fn other_editions(&self) -> &[String] {
+        let text = &self.text;
+        self.other_editions.get_or_init(|| match self.mode {
+            _ if self.is_student_edition => vec![text.clone()],
+            Mode::Practice => vec![in_mode(text, Mode::Homework), homework_of_release_1_4(text)],
+            Mode::Homework => vec![
+                homework_of_release_1_4(text),
+                former_edition::of(text, self.mode),
+                with_homework(text, false),
+            ],
+            Mode::Exam => vec![former_edition::of(text, self.mode)],
         })
     }
 
@@ -144,13 +150,14 @@ impl Text {
     pub(crate) fn is_source_of(&self, carried: &Self) -> bool {
         self.text == carried.text
             || self.played() == carried.played()
-            || carried.is_student_edition && carried.played() == comparable(self.other_edition())
+            || (carried.is_student_edition || self.mode == Mode::Homework)
+                && self.other_editions().iter().any(|other| comparable(other) == carried.played())
     }
 
     /// Whether a work that does not carry its text names this one.
     pub(crate) fn is_named_by(&self, head: &Head) -> bool {
         let names = |text: &str| head.edition == Some(work::edition(text));
-        names(&for_students(&self.text)) || names(self.other_edition())
+        names(&for_students(&self.text)) || self.other_editions().iter().any(|other| names(other))
     }
 
     /// The text as an edition has it, so that a hashed answer equals its plain one.

@@ -36,14 +36,16 @@ impl Effects {
         self.show_dialog(match hand_out {
             HandOut::Validating => Dialog::Validating,
             HandOut::Refused(errors) => Dialog::Refused(errors),
-            HandOut::Ready(lesson) => {
-                let is_exam = lesson.as_written.mode == Mode::Exam;
+            HandOut::Ready(mut lesson) => {
+                if lesson.chosen.mode == Mode::Practice && handed_out::was_homework(&lesson.id) {
+                    lesson.toggle_homework();
+                }
+                let is_kept = lesson.chosen.mode != Mode::Exam;
                 let receipt =
-                    if is_exam { None } else { handed_out::keep(&lesson.text, Some(now())) };
+                    is_kept.then(|| handed_out::keep(&lesson.chosen.source, Some(now()))).flatten();
                 Dialog::Own(Box::new(Own {
                     lesson: *lesson,
                     base: location::base(),
-                    is_homework: receipt.as_ref().is_some_and(|receipt| receipt.is_homework),
                     version: receipt.as_ref().map(|receipt| receipt.number),
                     evicted: receipt.iter().flat_map(evicted_files).collect(),
                     former_title: receipt.and_then(|receipt| receipt.former_title),

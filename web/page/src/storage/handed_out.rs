@@ -3,9 +3,10 @@
 //! A student might use this browser next, so exams stay only as long as the course that has them.
 
 use super::{json, set_setting, setting};
-use lesson::Lesson;
 use lesson::format::attached;
+use lesson::format::edition::with_homework;
 use lesson::work::{Date, edition};
+use lesson::{Lesson, Mode};
 use serde::{Deserialize, Serialize};
 
 const SETTING: &str = "handed-out";
@@ -21,7 +22,7 @@ pub(crate) struct HandedOut {
     /// When it was first handed out. Releases up to 1.4 kept no date.
     #[serde(default)]
     pub(crate) date: Option<Date>,
-    /// The teacher has chosen to give its lesson out without solutions.
+    /// Releases up to 1.4 kept the homework tick here, and not in the text.
     #[serde(default)]
     is_homework: bool,
 }
@@ -36,8 +37,6 @@ impl HandedOut {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Receipt {
     pub(crate) number: u32,
-    /// The teacher's last choice for this `id`, so that a correction does not reveal the solutions.
-    pub(crate) is_homework: bool,
     /// The previous text with this `id` had this other title, so it may be another lesson.
     pub(crate) former_title: Option<String>,
     /// The texts that were deleted to make room for it.
@@ -52,14 +51,17 @@ pub(crate) fn all() -> Vec<HandedOut> {
 /// Keeps a text. If there is no room for it, nothing changes.
 pub(crate) fn keep(text: &str, now: Option<Date>) -> Option<Receipt> {
     let (mut all, Lesson { id, title, .. }) = (all(), Lesson::header(text));
-    let is_homework = all.iter().any(|other| other.is_homework && other.id() == id);
-    let known = all.extract_if(.., |known| edition(&known.text) == edition(text)).next();
+    // The homework tick makes no new version.
+    let version =
+        |text: &str| (Lesson::header(text).is_exam(), edition(&with_homework(text, false)));
+    let own = version(text);
+    let known = all.extract_if(.., |known| known.id() == id && version(&known.text) == own).next();
     let latest = || all.iter().filter(|other| other.id() == id).map(|other| other.number).max();
     let date = known.as_ref().map_or(now, |known| known.date);
     let number = known.map_or_else(|| latest().unwrap_or(0) + 1, |known| known.number);
     let previous = all.iter().find(|other| other.number + 1 == number && other.id() == id);
     let former_title = previous.map(|it| Lesson::header(&it.text).title).filter(|it| *it != title);
-    all.insert(0, HandedOut { text: text.to_owned(), number, date, is_homework });
+    all.insert(0, HandedOut { text: text.to_owned(), number, date, is_homework: false });
     // Figures are most of a large lesson, and grading needs none.
     for kept in &mut all {
         kept.text.truncate(attached::split(&kept.text).0.len());
@@ -68,16 +70,15 @@ pub(crate) fn keep(text: &str, now: Option<Date>) -> Option<Receipt> {
     while all.iter().map(|kept| kept.text.len()).sum::<usize>() > MAX_BYTES {
         evicted.extend(all.pop());
     }
-    let receipt = Receipt { number, is_homework, former_title, evicted };
+    let receipt = Receipt { number, former_title, evicted };
     (!all.is_empty() && set_setting(SETTING, &json(&all))).then_some(receipt)
 }
 
-pub(crate) fn set_homework(id: &str, is_homework: bool) {
-    let mut all = all();
-    for kept in all.iter_mut().filter(|kept| kept.id() == id) {
-        kept.is_homework = is_homework;
-    }
-    set_setting(SETTING, &json(&all));
+/// Whether the lesson was last handed out as homework, so that a correction from an older file does
+/// not reveal the solutions.
+pub(crate) fn was_homework(id: &str) -> bool {
+    let last = all().into_iter().find(|kept| kept.id() == id);
+    last.is_some_and(|kept| kept.is_homework || Lesson::header(&kept.text).mode == Mode::Homework)
 }
 
 pub(crate) fn forget_exams() {

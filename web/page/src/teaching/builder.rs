@@ -87,6 +87,8 @@ pub(crate) fn builder(
             <h3>{ text!(language => "page.build.hand-out") }</h3>
             <p role="status" data-errors={errors.to_string()}>{ status }</p>
             <ul class="findings">{ for findings.iter().map(finding) }</ul>
+            { for building.students_lessons.iter().map(|(file, text)| {
+                hand_out::students_text(language, file, text) }) }
             <div class="acts">
                 { way("link", text!(language => "page.build.link"), Way::Link) }
                 { way("file", text!(language => "page.build.file"), Way::File) }

@@ -29,6 +29,8 @@ pub(crate) struct Building {
     pub(crate) link: Option<String>,
     /// The labels of the SCORM packages that can be made.
     pub(crate) packages: Vec<String>,
+    /// The file and the text of each of the teacher's lessons, as students get it.
+    pub(crate) students_lessons: Vec<(String, String)>,
     /// The simulator is making a file.
     pub(crate) is_busy: bool,
     /// The lessons that wait for the teacher's answer, which is about the first one.
@@ -83,6 +85,14 @@ impl Building {
     pub(crate) fn files(&self) -> impl Iterator<Item = OwnFile> {
         let course = (!self.own.course.is_empty()).then(|| OwnFile::new(FILE, &self.own.course));
         self.own.lessons.iter().map(|(file, text)| OwnFile::new(file, text)).chain(course)
+    }
+
+    /// Changes a lesson's text, if the course has exactly the old one.
+    pub(super) fn replace_text(&mut self, old: &str, new: &str) -> Option<Effect> {
+        let (_, text) = self.own.lessons.iter_mut().find(|(_, text)| text == old)?;
+        new.clone_into(text);
+        self.link = None;
+        Some(Effect::KeepCourse(self.to_text()))
     }
 
     /// Lists a lesson, unless the course has it.
@@ -212,8 +222,8 @@ pub(super) fn reduce(building: &mut Building, shared: &mut Shared, build: Build)
             building.is_busy = true;
             return vec![Effect::Workbench(ToWorker::Build(building.own.clone(), Some(way)))];
         }
-        Build::Heard(Built { findings, link, packages, handed_out }) => {
-            building.packages = packages;
+        Build::Heard(Built { findings, link, packages, students_lessons, handed_out }) => {
+            (building.packages, building.students_lessons) = (packages, students_lessons);
             (building.findings, building.link, building.is_busy) = (findings, link, false);
             return Vec::from_iter(keep_versions(handed_out));
         }

@@ -2,8 +2,8 @@
 
 use super::Action;
 use crate::shared::Intent;
-use crate::widgets::{icon, send};
-use lesson::{Diagnostic, Mode};
+use crate::widgets::{finding, icon, send};
+use lesson::{Diagnostic, Lesson, Mode};
 use locale::{Language, say, text};
 use web_sys::HtmlDialogElement;
 use wire::hand_out::{Edition, Ready};
@@ -31,7 +31,6 @@ pub(crate) struct Own {
     pub(crate) lesson: Ready,
     /// The page's address, to which a link is added.
     pub(crate) base: String,
-    pub(crate) is_homework: bool,
     /// The other title under which its `id` was handed out before.
     pub(crate) former_title: Option<String>,
     /// The number under which this browser keeps the text for grading, if it does.
@@ -106,21 +105,37 @@ fn ours(language: Language, address: &str, dispatch: &Callback<Action>) -> Html 
 }
 
 fn own(language: Language, own: &Own, dispatch: &Callback<Action>) -> Html {
-    let Ready { id, as_written, as_homework, .. } = &own.lesson;
-    let edition = as_homework.as_ref().filter(|_| own.is_homework).unwrap_or(as_written);
+    let Ready { id, chosen: edition, other, .. } = &own.lesson;
     html! {
         <>
             if let Some(title) = &own.former_title {
                 <p data-former-title="">
                     <b>{ say!(language => "page.hand-out.former-title", id, title) }</b></p>
             }
-            if as_homework.is_some() {
+            if other.is_some() {
                 <label class="line">
-                    <input type="checkbox" data-homework="" checked={own.is_homework}
+                    <input type="checkbox" data-homework="" checked={edition.mode == Mode::Homework}
                         onchange={dispatch.reform(|_| Action::ToggleHomework)} />
                     { text!(language => "page.hand-out.as-homework") }</label>
             }
+            if edition.is_refused() {
+                { refused(language, &edition.findings) }
+            } else {
+                { offer(language, own, id, dispatch) }
+            }
+        </>
+    }
+}
+
+fn offer(language: Language, own: &Own, id: &str, dispatch: &Callback<Action>) -> Html {
+    let edition = &own.lesson.chosen;
+    html! {
+        <>
             { readable(language, edition.mode) }
+            if !edition.findings.is_empty() {
+                <ul class="findings" data-left-out="">{ for edition.findings.iter().map(finding) }</ul>
+            }
+            { students_text(language, id, &edition.text) }
             if own.base.starts_with("file:") {
                 <p>{ text!(language => "page.hand-out.from-disk") }</p>
             } else {
@@ -141,6 +156,19 @@ fn readable(language: Language, mode: Mode) -> Html {
         Mode::Exam => text!("page.hand-out.reads.exam"),
     };
     html! { <p data-readable="" aria-live="polite"><b>{ sentence.of(language) }</b></p> }
+}
+
+/// Exactly what students get of a lesson, folded under its name and its mode.
+pub(super) fn students_text(language: Language, name: &str, text: &str) -> Html {
+    let summary = match Lesson::header(text).mode {
+        Mode::Practice => say!(language => "page.hand-out.text.practice", name),
+        Mode::Homework => say!(language => "page.hand-out.text.homework", name),
+        Mode::Exam => say!(language => "page.hand-out.text.exam", name),
+    };
+    html! {
+        <details class="exact-text" data-students-text="">
+            <summary>{ summary }</summary><pre tabindex="0">{ text }</pre></details>
+    }
 }
 
 fn students_link(language: Language, address: &str, dispatch: &Callback<Action>) -> Html {
@@ -222,11 +250,14 @@ fn for_grading(
         Some(_) => say!(language => "page.hand-out.kept"),
         None => say!(language => "page.hand-out.unkept"),
     };
-    let (name, text) = (format!("{}.md", own.lesson.id), own.lesson.text.clone());
+    let (name, text) = (format!("{}.md", own.lesson.id), edition.source.clone());
     let download = (text != edition.text).then_some(Action::Page(Intent::Download { name, text }));
     html! {
         <>
             <p>{ sentence }</p>
+            if edition.mode == Mode::Homework && download.is_some() {
+                <p>{ text!(language => "page.hand-out.homework-line") }</p>
+            }
             if edition.mode == Mode::Exam {
                 <p>{ text!(language => "page.hand-out.shared-computers") }</p>
             }

@@ -17,14 +17,16 @@ pub(crate) use class::class_pane;
 pub(crate) use recorder::recorder_pane;
 pub(crate) use teachers::teachers;
 
-use crate::shared::{Effect, Intent, LabCommand, Shared, slot_of_file};
+use crate::shared::{Effect, Intent, LabCommand, Notice, Shared, and, slot_of_file};
 use building::{Build, Building};
 use draft::{Draft, Write};
 use hand_out::Dialog;
-use locale::{Text, text};
+use lesson::Lesson;
+use locale::{Text, say, text};
 use open_class::{Grade, OpenClass};
 use recording::{Record, Recorder};
 use wire::ValidationState;
+use wire::hand_out::Ready;
 use wire::recording::Asked;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -64,6 +66,10 @@ impl State {
 
     fn follow(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
         match action {
+            Action::Write(Write::Text(_, text)) if Lesson::header(&text).is_student_edition => {
+                shared.notices.push(Notice::plain(say!("page.hand-out.not-editable")));
+                Vec::new()
+            }
             Action::Write(write) => {
                 let left = self.recorder.take_if(|_| matches!(write, Write::Text(..)));
                 let mut effects = draft::reduce(&mut self.draft, shared, write);
@@ -86,19 +92,34 @@ impl State {
             Action::Grade(grade) => self.class.reduce(shared, &self.building, grade),
             Action::Dialog(dialog) => {
                 self.dialog = dialog;
+                let mut effects = self.write_homework_tick(shared);
                 // The dialog may have kept a new version while the gradebook was on the screen.
-                self.class.reduce(shared, &self.building, Grade::Refresh)
+                effects.extend(self.class.reduce(shared, &self.building, Grade::Refresh));
+                effects
             }
             Action::ToggleHomework => {
                 let Some(Dialog::Own(own)) = &mut self.dialog else { return Vec::new() };
-                own.is_homework = !own.is_homework;
-                vec![Effect::KeepHomework {
-                    id: own.lesson.id.clone(),
-                    is_homework: own.is_homework,
-                }]
+                own.lesson.toggle_homework();
+                let keep = Effect::KeepVersions(vec![own.lesson.chosen.source.clone()]);
+                and(self.write_homework_tick(shared), keep)
             }
             Action::Page(intent) => vec![Effect::Ask(intent)],
         }
+    }
+
+    /// Gives the teacher's copies of the dialog's lesson the mode that the dialog shows.
+    fn write_homework_tick(&mut self, shared: &mut Shared) -> Vec<Effect> {
+        let Some(Dialog::Own(own)) = &self.dialog else { return Vec::new() };
+        let Ready { chosen, other: Some(other), .. } = &own.lesson else { return Vec::new() };
+        let mut effects = Vec::from_iter(self.building.replace_text(&other.source, &chosen.source));
+        if self.draft.as_ref().is_some_and(|draft| *draft.text == other.source) {
+            effects.extend(draft::reduce(
+                &mut self.draft,
+                shared,
+                Write::Typed(chosen.source.clone()),
+            ));
+        }
+        effects
     }
 
     /// Hands out the draft or the recording, if the screen shows it or the teacher is trying it.

@@ -60,6 +60,24 @@ impl OpenLab {
         Opened { at: at.clone(), folder, entries, content }
     }
 
+    /// Saves each text whose file has not changed since it was typed.
+    pub(crate) fn save_edits(&mut self, mut edits: Vec<wire::Edit>, form: wire::Form) {
+        edits.retain(|edit| {
+            let is_safe = match self.opened(&edit.at).content {
+                Content::Text(in_file) => !edit.conflicts_with(&in_file),
+                content @ (Content::New | Content::Folder | Content::Unfit | Content::Off) => {
+                    content == Content::New
+                }
+            };
+            let (Path { machine, path }, text) = (edit.at.clone(), edit.text.clone());
+            if is_safe {
+                self.take_input(WorkbenchInput::SaveFile { machine, path, text });
+            }
+            holds(self.workbench(), &edit.at.machine, &edit.at.path, &edit.text)
+        });
+        self.out.push(FromWorker::EditsSaved(edits, form));
+    }
+
     /// Tells the page of a file that the editor could not save.
     pub(super) fn check_saved(&mut self) {
         if let Some(UserInput::Workbench(WorkbenchInput::SaveFile { machine, path, text })) =

@@ -23,6 +23,7 @@ pub(crate) fn build(own: &Bundle, way: Option<Way>) {
     let students = findings.iter().all(|it| it.severity == Severity::Warning).then_some(students);
     let (packages, parts): (_, Vec<_>) = packages(students.as_ref()).into_iter().unzip();
     let mut built = Built { findings, packages, ..Built::default() };
+    built.students_lessons.extend(students.iter().flat_map(|course| course.lessons.clone()));
     let chosen = if let Some(Way::Scorm(k)) = way { parts.into_iter().nth(k) } else { students };
     let Some((way, course)) = way.zip(chosen) else { return host::tell(FromWorker::Built(built)) };
     let mut lessons = own.lessons.clone();

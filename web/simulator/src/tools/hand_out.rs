@@ -3,11 +3,11 @@
 use crate::host;
 use crate::open_lab::playable;
 use authoring::identity::with_id_of_title;
-use authoring::lint::edition_errors;
+use authoring::lint::review_edition;
 use authoring::readiness::Readiness;
 use gloo_timers::future::TimeoutFuture;
-use lesson::format::edition::{for_students, in_mode};
-use lesson::{Diagnostic, Lesson, Mode, work};
+use lesson::format::edition::{for_students, with_homework};
+use lesson::{Diagnostic, Lesson, Mode, Severity, work};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use wire::FromWorker;
@@ -53,7 +53,7 @@ pub(super) fn hand_out(text: &str, source: &str) {
     wasm_bindgen_futures::spawn_local(async move {
         let errors = errors(&file, &source).await;
         host::tell(FromWorker::HandOut(match errors.is_empty() {
-            true => HandOut::Ready(Box::new(ready(&file, text))),
+            true => HandOut::Ready(Box::new(ready(&file, text, &source))),
             false => HandOut::Refused(errors),
         }));
     });
@@ -68,24 +68,33 @@ pub(super) async fn errors(file: &str, text: &str) -> Vec<Diagnostic> {
     while validation.step() {
         TimeoutFuture::new(0).await;
     }
-    let errors = validation.errors();
+    let mut errors = validation.findings();
+    errors.retain(|finding| finding.severity == Severity::Error);
     if errors.is_empty() {
         VALID.with_borrow_mut(|valid| valid.insert(text.to_owned()));
     }
     errors
 }
 
-fn ready(file: &str, text: String) -> Ready {
+/// `source` differs from `text` if that is a student edition already.
+fn ready(file: &str, text: String, source: &str) -> Ready {
     let (lesson, _) = Lesson::read(file, &text);
-    let edition = |mode, text: String| Edition { mode, link: work::lesson_to_link(&text), text };
-    let may_be_homework = lesson.mode == Mode::Practice
-        && edition_errors(file, &text, &lesson, Mode::Homework).is_empty();
+    let can_change = lesson.mode != Mode::Exam && !lesson.is_student_edition;
+    let other = can_change.then(|| with_homework(&text, lesson.mode == Mode::Practice));
     Ready {
-        as_written: edition(lesson.mode, for_students(&text)),
-        as_homework: may_be_homework
-            .then(|| edition(Mode::Homework, in_mode(&text, Mode::Homework))),
+        other: other.map(|other| edition(file, other.clone(), &other)),
+        chosen: edition(file, text, source),
         id: lesson.id,
         title: lesson.title,
-        text,
     }
+}
+
+fn edition(file: &str, source: String, reviewed: &str) -> Edition {
+    let (lesson, _) = Lesson::read(file, reviewed);
+    let findings = match lesson.is_teachers_only() {
+        true => review_edition(file, reviewed, &lesson, lesson.mode),
+        false => Vec::new(),
+    };
+    let text = for_students(&source);
+    Edition { mode: lesson.mode, link: work::lesson_to_link(&text), source, text, findings }
 }

@@ -20,7 +20,9 @@ use wire::{FromWorker, Notice, Origin, Recipe, ValidationState};
 /// Brings a text to write on.
 pub(crate) fn draft(origin: Origin, open: &Source) -> FromWorker {
     let found = match origin {
-        Origin::Last => own_lesson(open).filter(|_| !lessons::known(&open.file)),
+        Origin::Last => own_lesson(open).filter(|(_, text)| {
+            !lessons::known(&open.file) && !lesson::Lesson::header(text).is_student_edition
+        }),
         Origin::Lesson => own_lesson(open),
         Origin::Model => None,
     };

@@ -1,19 +1,14 @@
 //! What would let a student of an exam or a homework read a solution, or use a colleague's.
 
-use super::line_at;
 use lesson::checks::subject::Subject;
 use lesson::format::diagnostic::{Diagnostic, Findings, Severity, distance};
 use lesson::format::draw::Draw;
+use lesson::format::edition::{self, LEAK};
 use lesson::format::header::KEYS;
-use lesson::format::markdown::false_hiders;
 use lesson::format::saved::as_meant;
-use lesson::format::{attached, edition};
 use lesson::{Lesson, Mode, Position};
 use lesson_text::header::{Entry, Header};
 use locale::say;
-
-/// The code of every error after which students could read what the teacher meant to hide.
-pub const LEAK: &str = "E128";
 
 /// With so many different draws, two of forty students get the same in one class of sixty.
 const ENOUGH: u64 = 50_000;
@@ -64,18 +59,13 @@ pub(super) fn look(file: &str, text: &str, lesson: &Lesson) -> Vec<Diagnostic> {
     if lesson.is_exam() {
         look_at_exam(lesson, &mut found);
     }
-    [found.finish(), edition_errors(file, text, lesson, lesson.mode)].concat()
+    [found.finish(), review_edition(file, text, lesson, lesson.mode)].concat()
 }
 
-/// Why a lesson's student edition in this mode may not be handed out.
+/// Why a lesson's student edition in this mode may not be handed out, and what it leaves out.
 #[must_use]
-pub fn edition_errors(file: &str, text: &str, lesson: &Lesson, mode: Mode) -> Vec<Diagnostic> {
+pub fn review_edition(file: &str, text: &str, lesson: &Lesson, mode: Mode) -> Vec<Diagnostic> {
     let mut found = Findings::new(file);
-    let written = as_meant(attached::split(text).0);
-    for at in false_hiders(&written) {
-        let help = say!("advice.exam.false-hider.help");
-        found.error(line_at(&written, at), LEAK, say!("advice.exam.false-hider"), help);
-    }
     let (students, findings) = Lesson::read(file, &edition::in_mode(text, mode));
     let help = say!("advice.exam.unreadable.help");
     if let Some(error) = findings.iter().find(|it| it.severity == Severity::Error) {
@@ -84,7 +74,7 @@ pub fn edition_errors(file: &str, text: &str, lesson: &Lesson, mode: Mode) -> Ve
     } else if !lesson.setups().into_iter().all(|seed| is_alike(lesson, &students, seed)) {
         found.error(Position::of(1), LEAK, say!("advice.exam.differs"), help);
     }
-    found.finish()
+    [found.finish(), edition::review(file, text, mode)].concat()
 }
 
 /// Whether both texts prepare the same lab, and have the same steps and checks.

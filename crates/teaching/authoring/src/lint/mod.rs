@@ -9,7 +9,7 @@ mod spelling;
 pub(crate) mod steps;
 mod text;
 
-pub use exam::{LEAK, edition_errors};
+pub use exam::review_edition;
 
 use lesson::format::attached;
 use lesson::format::diagnostic::{Diagnostic, Findings, Severity};

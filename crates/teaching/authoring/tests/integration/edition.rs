@@ -2,23 +2,25 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
 use authoring::{lint, publish};
+use lesson::checks::condition::{Cmp, Condition, Rule, Value};
 use lesson::format::bundle::Bundle;
 use lesson::format::edition::for_students;
 use lesson::format::markdown::{Block, Inline, write};
 use lesson::work::{UserInput, lesson_from_link, lesson_to_link};
 use lesson::{Lesson, Playthrough, Script, Severity};
 use lesson_text::lines::{At, lines};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const MARK: &str = "secretmark";
-const MODES: [&str; 2] = ["yes", "homework"];
+pub(crate) const MARK: &str = "secretmark";
+pub(crate) const MODES: [&str; 2] = ["yes", "homework"];
 
 fn test_lessons() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/lessons")
 }
 
-fn fixture(file: &str) -> String {
+pub(crate) fn fixture(file: &str) -> String {
     fs::read_to_string(test_lessons().join("editions").join(file)).unwrap()
 }
 
@@ -37,7 +39,7 @@ fn all_lessons() -> Vec<(String, String)> {
     all
 }
 
-fn in_mode(text: &str, mode: &str) -> String {
+pub(crate) fn in_mode(text: &str, mode: &str) -> String {
     text.replacen("\n---\n", &format!("\nexam: {mode}\n---\n"), 1)
 }
 
@@ -74,7 +76,7 @@ fn planted(text: &str) -> String {
 }
 
 /// A link, a file, a course or package, and both printouts.
-fn outputs(text: &str) -> [String; 4] {
+pub(crate) fn outputs(text: &str) -> [String; 4] {
     let edition = for_students(text);
     let own = Bundle {
         course: "# C\n## U\n- [A](a.md)\n".into(),
@@ -118,6 +120,18 @@ fn prose(blocks: &[Block]) -> String {
     write::text(&Vec::from_iter(blocks.iter().filter(is_prose).cloned()), marked)
 }
 
+fn answers_for(rule: &Rule) -> BTreeMap<String, String> {
+    let answer = |condition: &Condition| {
+        let Condition::Answer { id, cmp, value: Value::Word(value) | Value::Text(value), .. } =
+            condition
+        else {
+            return None;
+        };
+        (*cmp != Cmp::Ne).then(|| (id.clone(), value.clone()))
+    };
+    rule.when.iter().filter_map(answer).collect()
+}
+
 #[test]
 fn homework_keeps_its_prose_hints_feedback_and_choices() {
     for (file, text) in all_lessons() {
@@ -128,16 +142,23 @@ fn homework_keeps_its_prose_hints_feedback_and_choices() {
         assert_eq!(students.files, teachers.files, "{file}");
         assert_eq!(students.steps.len(), teachers.steps.len(), "{file}");
         for (own, full) in students.steps.iter().zip(&teachers.steps) {
+            // Each rule is read with the answers that the teacher's rule asks for.
+            let read =
+                |(rule, plain): (&Rule, &Rule)| students.unsealed(&rule.text, &answers_for(plain));
+            let rules = Vec::from_iter(own.feedback.iter().zip(&full.feedback).map(read));
+            assert!(
+                rules.iter().eq(full.feedback.iter().map(|rule| &rule.text)),
+                "{file}: {rules:?}"
+            );
             let shown = |step: &lesson::Step| {
                 let hints = Vec::from_iter(step.hints.iter().map(|hint| prose(hint)));
-                let rules = Vec::from_iter(step.feedback.iter().map(|rule| rule.text.clone()));
                 let asks = step.asks.iter().map(|ask| (ask.choices.clone(), ask.guess));
                 let labels = Vec::from_iter(step.check.lines.iter().map(|it| it.label.clone()));
                 (
                     step.heading.clone(),
                     prose(&step.body),
                     hints,
-                    rules,
+                    step.feedback.len(),
                     Vec::from_iter(asks),
                     labels,
                 )

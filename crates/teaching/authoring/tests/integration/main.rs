@@ -1,6 +1,7 @@
 //! The tests of the authors' tools.
 
 mod edition;
+mod hiding;
 mod recorder;
 mod validation;
 mod verdicts;

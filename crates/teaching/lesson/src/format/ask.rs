@@ -136,12 +136,12 @@ impl Ask {
 
 /// Whether a condition compares the answer to a question with this choice, alone or among others.
 fn names(condition: &Condition, question: &str, choice: &str) -> bool {
-    let Condition::Answer { id, value: Value::Word(own) | Value::Text(own), is_hashed, .. } =
+    let Condition::Answer { id, cmp, value: Value::Word(own) | Value::Text(own), is_hashed } =
         condition
     else {
         return false;
     };
-    let choice = if *is_hashed { hashed_answer::hash(id, choice) } else { choice.to_owned() };
+    let choice = if *is_hashed { hashed_answer::hash(id, *cmp, choice) } else { choice.to_owned() };
     id == question && own.split('+').any(|it| it == choice)
 }
 

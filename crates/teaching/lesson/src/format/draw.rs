@@ -125,7 +125,7 @@ pub fn covering<'d>(draws: impl Iterator<Item = &'d Draw>) -> Vec<u64> {
 }
 
 /// A line with the values in place of their names. `${name}` belongs to the shell.
-fn put(line: &str, drawn: &[Drawn]) -> String {
+pub(super) fn put(line: &str, drawn: &[Drawn]) -> String {
     let mut pieces = line.split('{');
     let mut out = pieces.next().unwrap_or("").to_owned();
     for piece in pieces {

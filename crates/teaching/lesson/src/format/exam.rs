@@ -7,7 +7,7 @@ use crate::checks::condition::Line;
 use crate::checks::eval::bare;
 use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;
-use crate::format::edition::for_students;
+use crate::format::edition::{LEAK, for_students};
 use crate::format::lesson::{Lesson, Step};
 use locale::say;
 
@@ -30,7 +30,7 @@ pub(super) fn lint(lesson: &Lesson, found: &mut Findings) {
     };
     if let Some(step) = lesson.steps.iter().find(tells) {
         let help = say!("finding.exam.tells.help");
-        found.error(step.place, "E128", say!("finding.exam.tells"), help);
+        found.error(step.place, LEAK, say!("finding.exam.tells"), help);
     }
 }
 

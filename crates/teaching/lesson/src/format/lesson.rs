@@ -12,13 +12,13 @@ use crate::format::saved::as_meant;
 use crate::format::scope::{self, Scope, Scoped};
 use crate::format::show::Show;
 use crate::format::traffic::Switch;
-use crate::format::{exam, names, outline};
+use crate::format::{exam, names, outline, sealed};
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
 use crate::{Cluster, Position};
 use api::Release;
 use lesson_text::header::Mode;
 use locale::say;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A whole lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -145,6 +145,16 @@ impl Lesson {
     #[must_use]
     pub fn is_teachers_only(&self) -> bool {
         self.mode != Mode::Practice && !self.is_student_edition
+    }
+
+    /// A `done` text or a rule's message as a student with these answers can read it. It is empty
+    /// while a homework's answers do not open it.
+    #[must_use]
+    pub fn unsealed(&self, message: &str, answers: &BTreeMap<String, String>) -> String {
+        if !self.is_student_edition || !sealed::is_sealed(message) {
+            return message.to_owned();
+        }
+        draw::put(&sealed::open(message, answers).unwrap_or_default(), &self.drawn)
     }
 
     /// A lesson with a par: what its lines count, they count from the end of `setup`. A mystery
@@ -293,6 +303,12 @@ impl Lesson {
                 lesson.source.get_or_insert_with(|| whole.to_owned());
             }
         }
+        // A line's message answers any wrong answer, so it is sealed without a key.
+        let mut steps = std::mem::take(&mut lesson.steps);
+        for line in steps.iter_mut().flat_map(|step| &mut step.check.lines) {
+            line.message = lesson.unsealed(&line.message, &BTreeMap::new());
+        }
+        lesson.steps = steps;
         if lesson.is_exam() && lesson.is_student_edition {
             exam::lint(&lesson, &mut found);
         }

@@ -9,10 +9,9 @@
     reason = "events of a foreign parser: what is not named here is dropped on purpose"
 )]
 
+pub(crate) mod outline;
 mod source;
 pub mod write;
-
-pub use source::false_hiders;
 
 use crate::format::attached::{Attached, is_figure};
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Options, Parser, Tag, TagEnd};
@@ -440,13 +439,7 @@ fn html(raw: &str, range: Range<usize>, events: &mut Events<'_>) -> Option<Block
     if !raw.trim_start().starts_with("<details") {
         return None;
     }
-    let mut summary = String::new();
-    if let Some((Event::Html(raw), _)) = events.peek()
-        && raw.starts_with("<summary")
-    {
-        let words: String = raw.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect();
-        words.trim().trim_matches('*').clone_into(&mut summary);
-    }
+    let summary = summary(events);
     let mut body = Vec::new();
     while let Some((event, _)) = events.peek() {
         if matches!(event, Event::Html(raw) if raw.starts_with("</details")) {
@@ -456,6 +449,16 @@ fn html(raw: &str, range: Range<usize>, events: &mut Events<'_>) -> Option<Block
         body.extend(block(events));
     }
     Some(Block::Details { summary, body, at: range.start })
+}
+
+/// The words of the `summary` element that follows an opening `details` tag.
+fn summary(events: &mut Events<'_>) -> String {
+    let Some((Event::Html(raw), _)) = events.peek() else { return String::new() };
+    if !raw.starts_with("<summary") {
+        return String::new();
+    }
+    let words: String = raw.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect();
+    words.trim().trim_matches('*').to_owned()
 }
 
 const fn is_inline(tag: &Tag<'_>) -> bool {

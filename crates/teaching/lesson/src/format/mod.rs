@@ -24,6 +24,7 @@ pub mod outline;
 pub mod path;
 pub mod saved;
 mod scope;
+mod sealed;
 pub(crate) mod show;
 pub mod skim;
 pub mod summary;

@@ -20,4 +20,10 @@ impl Summary {
             names_hint: has(&["dica", "hint", "pista"]),
         }
     }
+
+    /// Hints are the only folded sections that students of a homework get.
+    #[must_use]
+    pub const fn is_hint(&self) -> bool {
+        self.names_hint && !self.names_solution
+    }
 }

@@ -13,7 +13,7 @@ use crate::player::{Message, Player, State};
 use crate::script::transcript::Transcript;
 use locale::Language;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A lesson as it stands.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -201,7 +201,7 @@ impl Player {
             let answered = index == self.current() && self.answers().contains_key(&ask.id);
             answered && !ask.guess && self.judge.open_line_about(&ask.id).is_some()
         };
-        let text = step.text(look);
+        let done = filled(&self.lesson().unsealed(&step.check.done, self.answers()));
         StepView {
             checks,
             wrong: step.asks.iter().filter(is_wrong).map(|ask| ask.id.clone()).collect(),
@@ -220,8 +220,8 @@ impl Player {
             passed: index < self.current(),
             skipped: self.failure(index).is_some(),
             comparisons: step.asks.iter().filter_map(compared).collect(),
-            done: self.coach.review.with_remark(index, text.done),
-            ..text
+            done: self.coach.review.with_remark(index, done),
+            ..step.text(look)
         }
     }
 }
@@ -256,6 +256,7 @@ impl Lesson {
                     .map(pending)
                     .collect(),
                 asks: step.asks.iter().map(|ask| (fill_ask(ask, &filled), None)).collect(),
+                done: filled(&self.unsealed(&step.check.done, &BTreeMap::new())),
                 ..step.text(&nothing)
             }
         };
@@ -304,7 +305,6 @@ impl Step {
             hint_count: u32::try_from(self.hints.len()).unwrap_or(u32::MAX),
             solutions: self.solutions.clone(),
             hides_clues: self.check.hides_clues,
-            done: fill(&self.check.done),
             ..StepView::default()
         }
     }

@@ -115,9 +115,13 @@ fn the_dialog_refuses_an_invalid_lesson_and_offers_homework() -> Result<()> {
     teacher.click("[data-homework]")?;
     teacher.wait_for_text("[data-readable]", "Não recebem soluções")?;
     teacher.click("dialog [data-close]")?;
+    teacher.wait_until("document.querySelector('#draft').value.includes('exam: homework')")?;
     teacher.press("[data-write=hand-out]")?;
     teacher.wait_for_text("[data-readable]", "Não recebem soluções")?;
     in_view(&teacher, "dialog [data-link]")?;
+    teacher.click("[data-students-text] summary")?;
+    teacher.wait_for_text("[data-students-text] pre", "exam: homework-student")?;
+    teacher.screenshot("hand-out-homework-phone", 360, 640)?;
     teacher.screenshot("hand-out-homework", 1366, 650)?;
     let student = follow(&Offer::Link(teacher.offered_link()?))?;
     create_network(&student, "a1")?;

@@ -2,7 +2,7 @@
 
 use super::lab::text;
 use super::scenes::empty_browser;
-use crate::storage::handed_out::{HandedOut, all, forget_exams, keep, set_homework};
+use crate::storage::handed_out::{HandedOut, all, forget_exams, keep, was_homework};
 use serde_json::json;
 
 fn names(texts: &[HandedOut]) -> Vec<String> {
@@ -47,12 +47,15 @@ fn a_text_keeps_its_number_and_exams_go_with_their_course() {
 #[test]
 fn a_correction_of_homework_is_homework_too() {
     empty_browser();
-    assert!(!keep(&text("a", 0), None).unwrap().is_homework);
-    set_homework("a", true);
-    let texts = [text("a", 0), text("a", 1), text("b", 0)];
-    assert_eq!(texts.map(|text| keep(&text, None).unwrap().is_homework), [true, true, false]);
-    set_homework("a", false);
-    assert!(!keep(&text("a", 2), None).unwrap().is_homework);
+    let homework = lesson::format::edition::with_homework(&text("a", 0), true);
+    for (text, is_homework) in [(text("a", 0), false), (homework, true), (text("a", 0), false)] {
+        assert_eq!(keep(&text, None).unwrap().number, 1);
+        assert_eq!([was_homework("a"), was_homework("b")], [is_homework, false]);
+    }
+    let of_release_1_4 =
+        serde_json::json!([{"text": text("a", 0), "number": 1, "is_homework": true}]);
+    crate::storage::set_setting("handed-out", &of_release_1_4.to_string());
+    assert!(was_homework("a"));
 }
 
 #[test]

@@ -1,20 +1,27 @@
 //! The student edition of an exam or a homework, which every link, file, package and printout uses.
 //!
-//! It is written from what the parsers read, so whatever they skip cannot reach it. Draws keep
-//! their names, because each student fills them in.
+//! It is written from what the parsers read, so whatever they skip cannot reach it. What they read
+//! as prose may still be hidden in the teacher's editor, so [`review`] must pass before a hand-out.
+//! Draws keep their names, because each student fills them in.
 
+mod answers;
 mod checks;
 mod commands;
+mod prose;
+mod review;
 
+pub use review::{LEAK, LEFT_OUT, review};
+
+use crate::Position;
 use crate::format::attached;
 use crate::format::blocks::{fence_word, is_fence};
-use crate::format::draw;
+use crate::format::draw::{self, Draw};
 use crate::format::header::KEYS;
 use crate::format::lesson::Lesson;
 use crate::format::markdown::{Block, plain, source_blocks, write};
 use crate::format::saved::as_meant;
 use crate::format::summary::Summary;
-use lesson_text::header::{Header, Mode};
+use lesson_text::header::{Entry, Header, Mode};
 
 /// The text that a student plays and hands in.
 #[must_use]
@@ -26,12 +33,40 @@ pub fn for_students(text: &str) -> String {
 /// The student edition of a teacher's text, as if its header had this mode.
 #[must_use]
 pub fn in_mode(whole: &str, mode: Mode) -> String {
+    write_edition(whole, mode, Version::Current)
+}
+
+/// The homework that release 1.4 handed out. Submitted work names that text by its hash, so grading
+/// must reproduce it to the byte.
+#[must_use]
+pub fn homework_of_release_1_4(whole: &str) -> String {
+    write_edition(whole, Mode::Homework, Version::Release1_4)
+}
+
+/// A teacher's text with or without the header line `exam: homework`. Nothing else changes.
+#[must_use]
+pub fn with_homework(text: &str, is_homework: bool) -> String {
+    let Ok(header) = Header::read(&as_meant(text)) else { return text.to_owned() };
+    let is_mode =
+        |number| header.keys.iter().any(|entry| entry.key == "exam" && entry.line == number);
+    let mut out = String::new();
+    for (line, number) in
+        text.split_inclusive('\n').zip(1..).filter(|(_, number)| !is_mode(*number))
+    {
+        out += line;
+        if is_homework && number == header.top {
+            out.extend(["exam: homework", if line.ends_with("\r\n") { "\r\n" } else { "\n" }]);
+        }
+    }
+    out
+}
+
+fn write_edition(whole: &str, mode: Mode, version: Version) -> String {
     let (text, trailer) = attached::split(whole);
     let text = as_meant(text);
     let header = Header::read(&text).ok().filter(|_| mode != Mode::Practice);
     let Some(header) = header else { return whole.to_owned() };
-    let edition = Edition { mode, draws: header.draws.iter().map(|it| it.key.as_str()).collect() };
-    let body = edition.markdown(&text[header.end..]);
+    let body = Edition::new(&header, mode, version).markdown(&text[header.end..]);
     // A hint's figure or term would tell what the hint said.
     attached::joined(&[front_matter(&header, mode), body].join("\n"), &trailer)
 }
@@ -51,13 +86,36 @@ fn front_matter(header: &Header, mode: Mode) -> String {
     out + &format!("exam: {}\n---\n", mode.student_value())
 }
 
-struct Edition<'t> {
-    mode: Mode,
-    /// The names of the lesson's draws.
-    draws: Vec<&'t str>,
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Version {
+    Current,
+    /// It kept folded sections, patterns and the messages that follow an answer.
+    Release1_4,
 }
 
-impl Edition<'_> {
+struct Edition {
+    mode: Mode,
+    version: Version,
+    draws: Vec<DrawName>,
+}
+
+struct DrawName {
+    /// The name between braces.
+    reference: String,
+    /// A draw of one value can be read in the header.
+    varies: bool,
+}
+
+impl Edition {
+    fn new(header: &Header, mode: Mode, version: Version) -> Self {
+        let name = |entry: &Entry| DrawName {
+            reference: format!("{{{}}}", entry.key),
+            varies: Draw::read(&entry.key, entry.value(), Position::default())
+                .is_ok_and(|draw| draw.count() > 1),
+        };
+        Self { mode, version, draws: header.draws.iter().map(name).collect() }
+    }
+
     fn markdown(&self, text: &str) -> String {
         write::text(&self.blocks(source_blocks(text)), plain)
     }
@@ -73,7 +131,7 @@ impl Edition<'_> {
                 Vec::from_iter(self.fence(&info, &text).map(|text| Block::Fence { info, text, at }))
             }
             Block::Details { .. } if self.mode == Mode::Exam => Vec::new(),
-            Block::Details { summary, mut body, .. } if is_solution(&summary, &body) => {
+            Block::Details { summary, mut body, .. } if !self.keeps_folded(&summary, &body) => {
                 body.retain(|block| is_fence(block, &["feedback"]));
                 self.blocks(body)
             }
@@ -89,6 +147,13 @@ impl Edition<'_> {
                 vec![block]
             }
         }
+    }
+
+    fn keeps_folded(&self, summary: &str, body: &[Block]) -> bool {
+        let summary = Summary::of(summary);
+        let is_plain_text =
+            !summary.names_solution && !body.iter().any(|block| is_fence(block, &["solution"]));
+        summary.is_hint() || self.version == Version::Release1_4 && is_plain_text
     }
 
     /// What students get of a fenced block, if they get it at all.
@@ -109,9 +174,4 @@ impl Edition<'_> {
         };
         Some([condition, &kept].concat())
     }
-}
-
-fn is_solution(summary: &str, body: &[Block]) -> bool {
-    let Summary { names_solution, names_hint } = Summary::of(summary);
-    names_solution || !names_hint && body.iter().any(|block| is_fence(block, &["solution"]))
 }

@@ -243,7 +243,7 @@ impl<'a> Reader<'a> {
                 };
                 self.at += 1;
                 let cmp = self.cmp()?;
-                let is_hashed = matches!(cmp, Cmp::Eq | Cmp::Ne)
+                let is_hashed = matches!(cmp, Cmp::Eq | Cmp::Ne | Cmp::Glob)
                     && matches!(self.tokens.get(self.at + 1), Some((_, Token::Text(_))))
                     && self.take_word(hashed_answer::KEYWORD);
                 Ok(Condition::Answer { id, cmp, value: self.value()?, is_hashed })

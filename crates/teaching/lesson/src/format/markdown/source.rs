@@ -1,8 +1,8 @@
 //! The Markdown of what a reader sees of a line: its words and marks as they were written, without
 //! HTML, link titles or link definitions.
 
-use super::{RENDERED, events, is_inline, write};
-use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
+use super::{is_inline, write};
+use pulldown_cmark::{Event, LinkType, Tag};
 use std::ops::Range;
 
 type Spanned<'t> = (Event<'t>, Range<usize>);
@@ -89,25 +89,4 @@ fn destination(address: &str) -> String {
         return address.to_owned();
     }
     format!("<{}>", address.replace('\\', "\\\\").replace('<', "\\<").replace('>', "\\>"))
-}
-
-/// The bytes at which a comment or a `details` element begins that hides nothing: the parser shows
-/// its content as prose, because it starts in the middle of a paragraph.
-#[must_use]
-pub fn false_hiders(text: &str) -> Vec<usize> {
-    let (mut found, mut is_code) = (Vec::new(), false);
-    let opens_comment = |at: &usize| {
-        text.split_at_checked(*at)
-            .is_some_and(|it| !it.0.ends_with('\\') && it.1.starts_with("<!--"))
-    };
-    for (event, range) in events(text, RENDERED) {
-        match event {
-            Event::Start(Tag::CodeBlock(_)) => is_code = true,
-            Event::End(TagEnd::CodeBlock) => is_code = false,
-            Event::InlineHtml(tag) if tag.starts_with("<details") => found.push(range.start),
-            Event::Text(_) if !is_code => found.extend(range.filter(opens_comment)),
-            _ => {}
-        }
-    }
-    found
 }

@@ -111,8 +111,9 @@ impl Coach {
     /// Says the last words of the step that the judge is about to end.
     pub(crate) fn end_step(&mut self, judge: &Judge, world: &dyn Environment) {
         self.review.end_step(judge, world);
-        let done = judge.step().map(|step| judge.scene(world, 0).fill(&step.check.done));
-        let text = self.review.with_remark(judge.current, done.unwrap_or_default());
+        let scene = judge.scene(world, 0);
+        let done = judge.step().map(|step| judge.lesson.unsealed(&step.check.done, scene.answers));
+        let text = self.review.with_remark(judge.current, scene.fill(&done.unwrap_or_default()));
         if !text.is_empty() {
             self.add_message(judge, MessageFrom::Done, text);
         }

@@ -58,7 +58,10 @@ impl Coach {
                 continue;
             };
             let scene = CheckContext { words: &words, ..judge.scene(world, 0) };
-            let Some(text) = filled(rule, &scene) else { continue };
+            let Some(text) = filled(&judge.lesson.unsealed(&rule.text, scene.answers), &scene)
+            else {
+                continue;
+            };
             let fit = Fit { number, rule: rule.clone(), words, text };
             if !self.would_repeat(&fit, judge) {
                 return Some(fit);
@@ -94,9 +97,9 @@ fn is_about_early_answer(rule: &Rule, judge: &Judge) -> bool {
 }
 
 /// A rule's message; none while one of its placeholders stands for nothing.
-fn filled(rule: &Rule, scene: &CheckContext<'_>) -> Option<String> {
+fn filled(message: &str, scene: &CheckContext<'_>) -> Option<String> {
     let whole = Cell::new(true);
-    let text = fill(&rule.text, &|reference| {
+    let text = fill(message, &|reference| {
         let value = scene.look_up(reference);
         if value.is_none() {
             whole.set(false);
