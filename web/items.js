@@ -12,6 +12,9 @@ const MOVED = "enxame-moved";
 /** web/boot.js reads these before the database answers, so `localStorage` keeps a copy. */
 const READ_AT_BOOT = ["enxame.theme", "enxame.language", "enxame.open"];
 
+/** The longest wait before a database that has not answered is asked again. */
+const MAX_RETRY_MS = 30_000;
+
 /** The items, once they have moved. @type {Map<string, string> | undefined} */
 let moved;
 /** Their keys, as the page last counted them. @type {string[]} */
@@ -22,6 +25,8 @@ const uncommitted = new Set();
 let committing;
 /** @type {BroadcastChannel | undefined} */
 let otherTabs;
+/** The keys that this tab has changed before the database has answered. @type {Set<string>} */
+const changedUnread = new Set();
 let canMove = false;
 let hasCommitFailed = false;
 
@@ -91,6 +96,7 @@ function change(key, value) {
 
 /** @param {string} key @param {string} value */
 function setItem(key, value) {
+  if (!canMove) changedUnread.add(key);
   if (!moved && setLocally(key, value)) return;
   if (READ_AT_BOOT.includes(key)) setLocally(key, value);
   if (!canMove || hasCommitFailed) {
@@ -106,6 +112,7 @@ function setItem(key, value) {
 
 /** @param {string} key */
 function removeItem(key) {
+  if (!canMove) changedUnread.add(key);
   if (!moved || READ_AT_BOOT.includes(key)) localStorage.removeItem(key);
   if (moved?.has(key)) change(key, null);
 }
@@ -125,9 +132,21 @@ async function readMovedItems() {
   const range = IDBKeyRange.bound(PREFIX, PREFIX + "\uffff");
   /** @type {Change[]} */
   const rows = await shelf.transact("readonly", (all) => all.getAll(range));
-  if (rows.length > 0) apply(rows);
-  else localStorage.removeItem(MOVED);
   canMove = true;
+  if (rows.length === 0) return localStorage.removeItem(MOVED);
+  apply(rows);
+  // Another tab has moved the items, and has cleared `localStorage` of all that it took along.
+  for (const key of changedUnread) {
+    const value = localStorage.getItem(key);
+    if (value !== null) change(key, value);
+  }
+  if (changedUnread.size > 0) Promise.resolve(committing).then(() => hasCommitFailed || clearLocalCopy());
+}
+
+/** @param {number} wait @returns {Promise<void>} */
+async function readAgain(wait) {
+  await new Promise((resolve) => setTimeout(resolve, wait));
+  return readMovedItems().catch(() => readAgain(Math.min(2 * wait, MAX_RETRY_MS)));
 }
 
 /** @type {typeof items} */
@@ -137,13 +156,14 @@ const offered = {
   async load() {
     // This throws where the browser denies the page any storage.
     const hasMoved = localStorage.getItem(MOVED) !== null;
-    const reading = readMovedItems();
+    const firstRead = readMovedItems();
     // A SCORM package has no database, and must not hear of another page's items.
     if (globalThis.indexedDB) {
+      const reading = firstRead.catch(() => readAgain(500));
       otherTabs = new BroadcastChannel("enxame-items");
-      otherTabs.onmessage = ({ data }) => reading.then(() => apply(data), () => {});
+      otherTabs.onmessage = ({ data }) => reading.then(() => apply(data));
     }
-    await reading.catch(() => {});
+    await firstRead.catch(() => {});
     if (canMove || !hasMoved) offered.storage = storage;
     else offered.isUnread = true;
   },
@@ -151,4 +171,4 @@ const offered = {
 };
 Object.assign(globalThis, { items: offered });
 
-addEventListener("beforeunload", (event) => hasCommitFailed && event.preventDefault());
+addEventListener("beforeunload", (event) => hasCommitFailed && shelf.askBeforeLeaving(event));

@@ -27,6 +27,7 @@ declare const items: {
 };
 declare const shelf: {
   transact<T>(mode: IDBTransactionMode, act: (rows: IDBObjectStore) => IDBRequest<T> | void): Promise<T>;
+  askBeforeLeaving(event: BeforeUnloadEvent): void;
 };
 
 declare function strip(kind: string, text: string, label?: string, act?: () => void): void;

@@ -66,6 +66,11 @@ async function change(act) {
 }
 globalThis.shelf = {
   transact: kept,
+  askBeforeLeaving(event) {
+    event.preventDefault();
+    // Chrome before 119 asks only if this is set.
+    event.returnValue = true;
+  },
   async read(slot, place) {
     const pieces = [];
     try {
@@ -114,7 +119,7 @@ shelf.everything = async () => {
 addEventListener("beforeunload", (event) => {
   const lost = document.querySelector("[data-saved=false]") && document.querySelector("[data-exit]");
   const unkept = document.querySelector("[data-recording=unkept]");
-  if ((lost || unkept) && !("embed" in root.dataset)) event.preventDefault();
+  if ((lost || unkept) && !("embed" in root.dataset)) shelf.askBeforeLeaving(event);
 });
 
 addEventListener("click", (event) => event.target.closest?.("[data-menu=share]") && persist());
