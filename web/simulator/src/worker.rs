@@ -73,6 +73,7 @@ impl Worker {
             ToWorker::Recall(sight) => lab.recall(sight),
             ToWorker::ShareSight(sight) => lab.share_sight(sight),
             ToWorker::Share(form) => lab.share(form),
+            ToWorker::SaveEdits(edits, form) => lab.save_edits(edits, form),
             ToWorker::Outside => lab.outside(),
 
             ToWorker::Count(input) => tools.class.count(input),

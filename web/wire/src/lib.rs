@@ -92,6 +92,8 @@ pub enum ToWorker {
     /// A folder of a machine is wanted as a file.
     Pack(Path),
     Share(Form),
+    /// The editor's texts are to be saved, before the work is shared in this form.
+    SaveEdits(Vec<Edit>, Form),
     /// A link is wanted that opens at this request.
     ShareSight(Sight),
     /// A student's works are graded for a certificate.
@@ -222,6 +224,8 @@ pub enum FromWorker {
     /// The page is offered as one document with the course of this link.
     OneFile(String),
     Link(Link),
+    /// These texts are in the lab's files now. The form is the one that waits for them.
+    EditsSaved(Vec<Edit>, Form),
     /// For a report: the last command with its output, the end of the lab's address, and the labels
     /// of the secrets in that address. `shown` has them masked.
     Report {
@@ -249,6 +253,28 @@ pub enum FromWorker {
     Imported(String, String),
 }
 
+/// A text that was typed into the editor. Serde also reads it from a list of the first two fields.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Edit {
+    pub at: Path,
+    pub text: String,
+    /// A hash of the file's text from which this one was made, or 0 if that is unknown.
+    #[serde(default)]
+    pub base: u64,
+}
+
+impl Edit {
+    /// The hash in `base`.
+    pub fn hash(text: &str) -> u64 {
+        support::fnv(text.as_bytes())
+    }
+
+    /// Whether saving would replace a text that the student has not seen.
+    pub fn conflicts_with(&self, in_file: &str) -> bool {
+        self.base != Self::hash(in_file) && self.text != in_file
+    }
+}
+
 /// A link that the user has asked for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Link {
@@ -256,8 +282,6 @@ pub struct Link {
     pub end: String,
     /// A label for each likely secret in `end`.
     pub secrets: Vec<String>,
-    /// Like `end`, with example values for those secrets, if they can be replaced.
-    pub redacted: Option<String>,
 }
 
 /// Something to tell a person that either program may find.
@@ -345,6 +369,8 @@ pub struct Built {
     pub link: Option<String>,
     /// The labels of the SCORM packages that can be made.
     pub packages: Vec<String>,
+    /// The file and the text of each of the teacher's lessons, as students get it.
+    pub students_lessons: Vec<(String, String)>,
     /// The teacher's texts of the lessons that have just been handed out.
     pub handed_out: Vec<String>,
 }

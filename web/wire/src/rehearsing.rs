@@ -23,6 +23,9 @@ pub struct Form {
     pub creates_external: bool,
     pub fits_nodes: bool,
     pub lab: Option<LabOrigin>,
+    /// A file has fixes or edits that were made here, and exist nowhere else.
+    #[serde(default)]
+    pub is_edited: bool,
 }
 
 /// The lab from which a form was filled in.
@@ -60,6 +63,7 @@ impl Form {
             // The page shows the offer of labels, so there it can begin as taken.
             fits_nodes: true,
             lab: None,
+            is_edited: false,
         }
     }
 
@@ -111,6 +115,20 @@ pub enum Told {
     Restored(Form, Stand),
     /// The title of a trial, and the text of a work that shows it.
     Replay(String, String),
+    Link(StackLink),
+}
+
+/// What a link to the stack would hold, for the user to approve.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StackLink {
+    /// The end of the address, with all that the user wrote.
+    pub whole: String,
+    /// A label for each likely secret.
+    pub secrets: Vec<String>,
+    /// Like `whole`, with example values for those secrets, unless one cannot be replaced.
+    pub redacted: Option<String>,
+    /// Every value and comment of `redacted`, or else of `whole`. The harmless ones come last.
+    pub values: Vec<String>,
 }
 
 /// What the simulator makes of a form before anything runs.

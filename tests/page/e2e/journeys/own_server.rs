@@ -107,13 +107,19 @@ fn a_link_has_an_example_for_a_password_unless_the_user_keeps_it() -> Result<()>
     };
     journey.click("[data-stack-link]")?;
     journey.wait_for_text("[data-secret-link]", "PASSWORD")?;
+    journey.wait_for_text("[data-link-values]", "image: wordpress")?;
+    ensure!(!journey.has("[data-link]")?, "a link before its values were approved");
     journey.screenshot("stack-link-phone", 360, 640)?;
     journey.screenshot("stack-link", 1366, 650)?;
+    journey.click("[data-reply=link]")?;
+    journey.see("[data-link]")?;
     let redacted = link()?;
-    journey.click("[data-secret-link] ~ button:last-child")?;
+    journey.click("[data-stack-link]")?;
+    journey.click("[data-reply=with-secrets]")?;
     journey.wait_until("!document.querySelector('[data-secret-link]')")?;
 
     for (rest, has_password) in [(redacted, false), (link()?, true)] {
+        journey.press("[data-clear-stack]")?;
         open(&journey, "?cluster=1 machine")?;
         journey.goto(&rest)?;
         journey.wait_until("document.querySelector('#stack-file')?.value.includes('wordpress')")?;

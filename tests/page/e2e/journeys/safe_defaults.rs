@@ -65,6 +65,27 @@ fn the_editor_asks_which_text_stays_after_the_terminal_has_changed_its_file() ->
 }
 
 #[test]
+fn unsaved_text_is_offered_for_saving_before_a_link() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.viewport(1366, 650)?;
+    open(&journey, FREE_LAB)?;
+    run(&journey, "printf um > a.txt; ls", "a.txt")?;
+    journey.click("[data-mode=files]")?;
+    journey.press("[data-file='a.txt']")?;
+    journey.press("[data-painted] #file")?;
+    journey.keys(" editor")?;
+    journey.click("[data-menu=share]")?;
+    journey.click("[data-share=link]")?;
+    journey.wait_for_text("[data-unsaved]", "node1:/root/a.txt")?;
+    ensure!(!journey.has("[data-link]")?);
+    look_at(&journey, "unsaved")?;
+    journey.click("[data-unsaved] + button")?;
+    field_has(&journey, "[data-link]", "#v1.")?;
+    ensure!(!journey.has("[data-unsaved]")?);
+    run(&journey, "echo $(cat a.txt).", "um editor.")
+}
+
+#[test]
 fn a_draft_comes_back_after_two_templates_and_a_reload() -> Result<()> {
     let journey = Journey::start()?;
     journey.viewport(1366, 650)?;

@@ -15,7 +15,7 @@ use gloo_timers::callback::Timeout;
 use lesson::work::Student;
 use locale::{Language, say, text};
 use wire::files::Told;
-use wire::{Form, Origin};
+use wire::{Form, Origin, Path};
 use yew::prelude::*;
 
 /// A notice of success stays so long. The longest has about thirty words.
@@ -175,8 +175,17 @@ fn notice(props: &Props, k: usize, notice: &Notice) -> Html {
                     Action::Page(Intent::Screen(Screen::Rehearsal))) }
             </>
         },
-        Notice::SecretLink { address, secrets, redacted } => {
-            secret_link(props, address, secrets, redacted.as_deref())
+        Notice::SecretLink { address, secrets } => html! {
+            <>
+                <p class="secrets" data-secret-link="">{ text!(language => "page.secret-link") }
+                    { " " }<code>{ secrets.join(", ") }</code></p>
+                { button(props, text!(language => "page.secret-link.anyway"),
+                    Action::Notice(Notice::Link { address: address.clone() })) }
+            </>
+        },
+        Notice::Unsaved { files, form, has_failed } => unsaved(props, files, form, *has_failed),
+        Notice::UnsavedElsewhere { slot } => {
+            kept_at(text!(language => "page.unsaved.elsewhere"), slot)
         }
         Notice::Works { kept, lost, are_own } => works(language, *kept, *lost, *are_own),
         Notice::Whose { arrival, signer, present, may_be_another } => {
@@ -326,18 +335,24 @@ fn host(address: &str) -> &str {
     address.split('/').nth(2).unwrap_or(address)
 }
 
-fn secret_link(props: &Props, address: &str, secrets: &[String], redacted: Option<&str>) -> Html {
-    let (sentence, label) = match redacted {
-        Some(_) => (text!("page.secret-link.replaced"), text!("page.secret-link.keep")),
-        None => (text!("page.secret-link"), text!("page.secret-link.anyway")),
+fn unsaved(props: &Props, files: &[Path], form: &Form, has_failed: bool) -> Html {
+    let language = props.language;
+    let names = files.iter().map(|file| [&file.machine, ":", &file.path].concat());
+    let (sentence, label, action) = match files.first().filter(|_| has_failed) {
+        Some(file) => {
+            (text!("page.unsaved.failed"), text!("page.open"), Intent::OpenFile(file.clone(), None))
+        }
+        None => {
+            (text!("page.unsaved"), text!("page.unsaved.save"), Intent::SaveAndShare(form.clone()))
+        }
     };
     html! {
         <>
-            <p class="secrets" data-secret-link="">
-                { sentence.of(props.language) }{ " " }<code>{ secrets.join(", ") }</code></p>
-            { redacted.map(|redacted| link(props, redacted)) }
-            { button(props, label.of(props.language),
-                Action::Notice(Notice::Link { address: address.to_owned() })) }
+            <p class="secrets" tabindex="-1" data-unsaved="">{ sentence.of(language) }{ " " }
+                <code>{ Vec::from_iter(names).join(", ") }</code></p>
+            { button(props, label.of(language), Action::Page(action)) }
+            { button(props, text!(language => "page.unsaved.skip"),
+                Action::Page(Intent::ShareAsSaved(form.clone()))) }
         </>
     }
 }
@@ -363,7 +378,7 @@ fn link(props: &Props, address: &str) -> Html {
     }
     html! {
         <>
-            <label class="field grow"><span>{ text!(language => "page.link") }</span>
+            <label class="field grow" tabindex="-1"><span>{ text!(language => "page.link") }</span>
                 <input readonly=true value={address.to_owned()} data-link="" /></label>
             { button(props, text!(language => "page.copy"),
                 Action::Page(Intent::Copy(address.to_owned()))) }

@@ -12,10 +12,10 @@ mod quotes;
 pub(crate) use pane::FilesPane;
 
 use crate::shared::{Effect, Intent, Mode, Notice, Shared, Tab, set};
-use crate::storage::{Edit, Unsaved};
+use crate::storage::Unsaved;
 use locale::say;
 use terminal::WorkbenchInput;
-use wire::{Content, Opened, Path, ToWorker};
+use wire::{Content, Edit, Opened, Path, ToWorker};
 
 /// The editor's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -83,15 +83,14 @@ impl State {
         let opened = self.opened(shared).filter(|opened| self.conflict(opened).is_none())?;
         let Opened { at, content, .. } = opened;
         let text = self.typed(at).or((*content == Content::New).then_some(""))?.to_owned();
-        self.saving.push(hash(&text));
+        self.saving.push(Edit::hash(&text));
         Some(save_file(&at.machine, &at.path, &text))
     }
 
     /// The file's text, if it has changed since the unsaved one was begun.
     fn conflict<'o>(&self, opened: &'o Opened) -> Option<&'o str> {
         let Content::Text(in_file) = &opened.content else { return None };
-        let edit = self.edit(&opened.at)?;
-        (edit.base != hash(in_file) && edit.text != *in_file).then_some(in_file)
+        self.edit(&opened.at)?.conflicts_with(in_file).then_some(in_file)
     }
 
     fn choose(&mut self, version: Version, shared: &mut Shared) -> Option<Vec<Effect>> {
@@ -99,7 +98,7 @@ impl State {
         let (in_file, typed) = (self.conflict(opened)?, self.typed(&opened.at)?.to_owned());
         let other = if version == Version::Typed { in_file } else { &typed };
         // Named after its text, the copy replaces no other one.
-        let path = format!("{}.{:06x}.bak", opened.at.path, hash(other) >> 40);
+        let path = format!("{}.{:06x}.bak", opened.at.path, Edit::hash(other) >> 40);
         let mut effects = vec![save_file(&opened.at.machine, &path, other)];
         effects.extend(self.set(None, shared));
         if version == Version::Typed {
@@ -121,12 +120,18 @@ impl State {
         if edit.text == *in_file {
             return self.set(None, shared);
         }
-        let Some(saved) = self.saving.iter().position(|saved| *saved == hash(in_file)) else {
+        let Some(saved) = self.saving.iter().position(|saved| *saved == Edit::hash(in_file)) else {
             return Vec::new();
         };
         edit.base = self.saving[saved];
         self.saving.drain(..=saved);
         vec![Effect::KeepUnsaved(self.unsaved.clone())]
+    }
+
+    /// Drops the texts that the lab has saved, unless the student has typed on since.
+    pub(crate) fn forget(&mut self, saved: &[Edit]) -> Effect {
+        self.unsaved.retain(|edit| !saved.contains(edit));
+        Effect::KeepUnsaved(self.unsaved.clone())
     }
 
     fn edit(&self, at: &Path) -> Option<&Edit> {
@@ -143,8 +148,8 @@ impl State {
         let Some(at) = self.at.clone() else { return Vec::new() };
         let base = match (self.edit(&at), self.opened(shared)) {
             (Some(edit), _) => edit.base,
-            (None, Some(Opened { content: Content::Text(in_file), .. })) => hash(in_file),
-            (None, _) => hash(""),
+            (None, Some(Opened { content: Content::Text(in_file), .. })) => Edit::hash(in_file),
+            (None, _) => Edit::hash(""),
         };
         if text.is_none() {
             self.saving.clear();
@@ -153,10 +158,6 @@ impl State {
         self.unsaved.extend(text.map(|text| Edit { at, text, base }));
         vec![Effect::KeepUnsaved(self.unsaved.clone())]
     }
-}
-
-fn hash(text: &str) -> u64 {
-    support::fnv(text.as_bytes())
 }
 
 fn save_file(machine: &str, path: &str, text: &str) -> Effect {

@@ -8,6 +8,7 @@ use crate::teaching::draft::{Former, Write};
 use gloo::events::EventListener;
 use gloo::utils::window;
 use gloo_timers::callback::Timeout;
+use lesson::Lesson;
 use locale::say;
 use wire::{Origin, ToWorker};
 
@@ -32,7 +33,11 @@ impl Effects {
     }
 
     pub(super) fn open_draft(&mut self, origin: Origin) {
-        match drafts::current().filter(|_| origin == Origin::Last) {
+        // Earlier releases opened a student edition as a draft.
+        let is_wanted = |draft: &Draft| {
+            origin == Origin::Last && !Lesson::header(&draft.text).is_student_edition
+        };
+        match drafts::current().filter(is_wanted) {
             Some(Draft { file, text }) => self.out.push(write(Write::Text(file, text.into()))),
             None => self.link.give(ToWorker::Draft(origin)),
         }

@@ -231,9 +231,6 @@ impl Effects {
             Effect::KeepRecordedLab => self.keep_recorded_lab(),
             Effect::KeepCourse(text) => deferred::run(|| self.keep_course(&text)),
             Effect::KeepVersions(texts) => deferred::run(|| self.keep_versions(&texts)),
-            Effect::KeepHomework { id, is_homework } => {
-                storage::handed_out::set_homework(&id, is_homework)
-            }
             Effect::ForgetExams => storage::handed_out::forget_exams(),
             Effect::HandOutOpenLesson => deferred::run(|| self.hand_out_open_lesson()),
             Effect::Count(input) => deferred::run(|| self.grade(input)),
@@ -310,6 +307,7 @@ impl Effects {
             FromWorker::Download(name, text) => return self.out.extend(download(&name, &text)),
             FromWorker::Outside(end) => return dom::open_tab(&(location::base() + &end)),
             FromWorker::Link(link) => Action::Notice(Notice::of_link(link, &location::base())),
+            FromWorker::EditsSaved(edits, form) => Action::EditsSaved(edits, form),
             FromWorker::Report { shown, end, secrets } => {
                 return report::difference(&shown, &end, &secrets.join(", "));
             }

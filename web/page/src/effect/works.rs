@@ -253,6 +253,12 @@ impl Effects {
             self.downloaded = self.entries();
         }
         let left_out = Seat::present().not_downloaded(&self.downloaded).len();
+        // The student has been asked about the open lab's text.
+        let mut unsaved = Seat::present().with_unsaved_text();
+        unsaved.retain(|slot| *slot != self.slot() && purpose != Purpose::Certificate);
+        self.out.extend(
+            unsaved.into_iter().map(|slot| Action::Notice(Notice::UnsavedElsewhere { slot })),
+        );
         let dispatch = self.dispatch.clone();
         spawn_local(async move {
             let Gathered { works, missing, contents } =

@@ -201,6 +201,7 @@ pub(crate) enum Part {
     Screen,
     /// The progress of a rehearsal, above its report.
     Rehearsal,
+    RehearsalQuestion,
     /// The recorder's answer, and the step that it is about.
     Recorded,
     /// The address line of the small browser.
@@ -229,6 +230,7 @@ pub(crate) fn reveal(part: Part) {
         Part::Lesson => return focus(find(".lesson .body")),
         Part::Screen => return focus(find(".screen h2, .class h2")),
         Part::Rehearsal => return focus(find("[data-rehearsal]")),
+        Part::RehearsalQuestion => return focus(find(".rehearsal-question")),
         Part::Address => return offer_address(),
         Part::Asked => return focus(find(".banner:last-child .say-what > [tabindex]")),
         Part::Menu => return focus(find(".hang > [aria-expanded=true]")),

@@ -4,16 +4,19 @@
 //! tab in a link or a download that the person asks for, and in no other way.
 
 mod form;
+mod questions;
 mod screen;
 
 pub(crate) use screen::rehearsal;
 
 use crate::platform::dom::Part;
-use crate::shared::{Effect, Intent, LabCommand, Mode, Screen, Shared, Speed, Tab, set};
+use crate::shared::{
+    Effect, Intent, LabCommand, Mode, Notice, Screen, Shared, Speed, Tab, and, set,
+};
 use rehearsal::Source;
 use wire::ToWorker;
 use wire::files::Read;
-use wire::rehearsing::{Asked, Form, Reading, Stand, Told};
+use wire::rehearsing::{Asked, Form, Reading, StackLink, Stand, Told};
 
 /// The screen's state.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +28,15 @@ pub(crate) struct State {
     stand: Stand,
     /// The form as a lab filled it in, before any fix or edit.
     from_lab: Option<Form>,
+    question: Option<Question>,
+}
+
+/// What waits for the user's answer.
+#[derive(Clone, Debug, PartialEq)]
+enum Question {
+    /// Whether this action may replace the fixes and edits that were made here.
+    Replace(Box<Action>),
+    Link(StackLink),
 }
 
 impl Default for State {
@@ -65,6 +77,12 @@ pub(crate) enum Action {
     Fix(Vec<Source>),
     Replay(usize),
     Link,
+    /// The user has approved the link with this address.
+    MakeLink(String),
+    /// The action that waits may replace the fixes and edits.
+    Replace,
+    /// The question is closed, and nothing changes.
+    Cancel,
     Download,
     /// The files, their variables and their report leave the tab, which a browser can restore.
     Clear,
@@ -88,6 +106,7 @@ impl State {
             reading: Reading::default(),
             stand: Stand { kept, ..Stand::default() },
             from_lab: None,
+            question: None,
         }
     }
 
@@ -122,7 +141,7 @@ impl State {
 
     /// A report must never stand beside another form than its own.
     fn changed(&mut self) -> Vec<Effect> {
-        self.stand = Stand::default();
+        (self.stand, self.question) = (Stand::default(), None);
         vec![self.keep(), ask(Asked::Needs(self.form.clone()))]
     }
 
@@ -137,7 +156,38 @@ impl State {
         effects
     }
 
+    /// Whether an action would lose fixes or edits.
+    fn would_lose_edits(&self, action: &Action) -> bool {
+        let replaces = |new: &Source| {
+            self.form.files().any(|own| own.path == new.path && own.text != new.text)
+        };
+        let is_replacing = if let Action::Text(text) = action {
+            self.form.stack[0].text != *text
+        } else if let Action::Heard(Told::Sorted { stack, others }) = action {
+            stack.iter().chain(others).any(replaces)
+        } else {
+            matches!(action, Action::Heard(Told::Filled(new)) if !self.is_same_lab(new))
+        };
+        is_replacing
+            && self.form.is_edited
+            && self.form.files().any(|file| !file.text.trim().is_empty())
+    }
+
+    /// Whether a lab gives the form that it gave before, so that the files here are the newer work.
+    fn is_same_lab(&self, filled: &Form) -> bool {
+        self.form.lab.is_some() && self.from_lab.as_ref() == Some(filled)
+    }
+
     pub(crate) fn reduce(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        if !self.would_lose_edits(&action) {
+            return self.apply(shared, action);
+        }
+        self.question = Some(Question::Replace(Box::new(action)));
+        and(self.apply(shared, Action::Open), Effect::Reveal(Part::RehearsalQuestion))
+    }
+
+    fn apply(&mut self, shared: &mut Shared, action: Action) -> Vec<Effect> {
+        self.form.is_edited |= matches!(action, Action::Typed(_) | Action::Fix(_));
         let Self { form, open, stand, .. } = self;
         match action {
             // The simulator has not yet read what has outlasted a reload.
@@ -186,6 +236,18 @@ impl State {
             Action::Stop => return vec![ask(Asked::Stop(form.clone()))],
             Action::Replay(trial) => return vec![ask(Asked::Replay(form.clone(), trial))],
             Action::Link => return vec![ask(Asked::Link(form.stack[0].text.clone()))],
+            Action::MakeLink(address) => {
+                shared.notices.retain(|notice| !notice.is_link());
+                shared.notices.push(Notice::Link { address });
+                return and(set(&mut self.question, None), Effect::Reveal(Part::Asked));
+            }
+            Action::Replace => {
+                let Some(Question::Replace(action)) = self.question.take() else {
+                    return Vec::new();
+                };
+                return self.apply(shared, *action);
+            }
+            Action::Cancel => return set(&mut self.question, None),
             Action::Download => return vec![ask(Asked::Download(stand.kept.clone()))],
             Action::Heard(told) => return self.hear(shared, told),
             Action::Page(intent) => return vec![Effect::Ask(intent)],
@@ -194,6 +256,9 @@ impl State {
     }
 
     fn hear(&mut self, shared: &mut Shared, told: Told) -> Vec<Effect> {
+        if matches!(&told, Told::Filled(new) if self.is_same_lab(new)) {
+            return vec![SHOW];
+        }
         let Self { form, stand, .. } = self;
         match told {
             Told::Sorted { stack: None, others } if others.is_empty() => Vec::new(),
@@ -202,14 +267,14 @@ impl State {
                 others.into_iter().for_each(|file| self.put(file));
                 self.changed()
             }
-            // The lab has not changed, so the fixes and edits made here are the newer work.
-            Told::Filled(new) if form.lab.is_some() && self.from_lab.as_ref() == Some(&new) => {
-                vec![SHOW]
-            }
             Told::Filled(form) => {
                 let from_lab = form.lab.is_some().then(|| form.clone());
                 *self = Self { form, from_lab, ..Self::default() };
                 [SHOW].into_iter().chain(self.start_anew()).collect()
+            }
+            Told::Link(link) => {
+                self.question = Some(Question::Link(link));
+                vec![Effect::Reveal(Part::RehearsalQuestion)]
             }
             Told::Needs(reading) => set(&mut self.reading, reading),
             Told::Stand(own, new) if own == *form && stand.progress.is_some() => {
@@ -253,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn an_edit_outlasts_a_visit_to_the_lab_until_its_files_change() {
+    fn an_edit_is_replaced_only_after_the_user_agrees() {
         let (mut state, mut shared) = (State::default(), Shared::default());
         let filled = |text: &str| {
             let lab = wire::rehearsing::LabOrigin {
@@ -269,7 +334,16 @@ mod tests {
             state.reduce(&mut shared, action);
         }
         assert_eq!(state.form.stack[0].text, "fixed");
+        let [form, report] = [serde_json::to_string(&state.form).unwrap(), String::new()];
+        let mut reloaded = State::kept([form, report]);
+        for action in [filled("lab"), Action::Text("link".into()), Action::Cancel, Action::Replace]
+        {
+            reloaded.reduce(&mut shared, action);
+            assert_eq!(reloaded.form.stack[0].text, "fixed");
+        }
         state.reduce(&mut shared, filled("changed"));
+        assert_eq!(state.form.stack[0].text, "fixed");
+        state.reduce(&mut shared, Action::Replace);
         assert_eq!(state.form.stack[0].text, "changed");
     }
 

@@ -1,6 +1,7 @@
 //! The screen "Testar minha stack": the form beside the report.
 
 use super::form::form;
+use super::questions::question;
 use super::{Action, State};
 use crate::shared::{Destination, Intent};
 use crate::storage::Slot;
@@ -25,6 +26,7 @@ pub(crate) fn rehearsal(language: Language, state: &State, dispatch: &Callback<A
                         { text!(language => "page.rehearsal.example") }</button>
                 }
             </p>
+            { state.question.as_ref().map(|asked| question(language, asked, dispatch)).unwrap_or_default() }
             { form(language, state, dispatch) }
             <div class="run">
                 <div class="acts">

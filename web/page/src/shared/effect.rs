@@ -67,11 +67,6 @@ pub(crate) enum Effect {
     KeepCourse(String),
     /// Students may have these lessons, so grading needs them.
     KeepVersions(Vec<String>),
-    /// Keeps how the lesson with this `id` is handed out.
-    KeepHomework {
-        id: String,
-        is_homework: bool,
-    },
     /// The course is deleted, and its exams must not stay behind.
     ForgetExams,
     /// The lesson of the open lab is to be handed to a class.

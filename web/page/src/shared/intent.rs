@@ -72,7 +72,11 @@ pub(crate) enum Intent {
     Read(DropTarget, Vec<JsValue>),
     /// The lesson on the screen is to be handed to a class.
     HandOut,
+    /// The work is wanted in this form. The student is asked about unsaved text first.
     Share(Form),
+    SaveAndShare(Form),
+    /// Like `Share`, without the editor's unsaved text.
+    ShareAsSaved(Form),
     Copy(String),
     Download {
         name: String,

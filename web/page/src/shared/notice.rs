@@ -26,9 +26,13 @@ pub(crate) enum Notice {
     AskStack { address: String },
     /// The lab shows the trial of a rehearsal that has this title.
     Trial(String),
-    /// `address` holds these secrets, and is shown only if the user insists. `redacted` has example
-    /// values for them, and is shown at once.
-    SecretLink { address: String, secrets: Vec<String>, redacted: Option<String> },
+    /// `address` holds these secrets, and is shown only if the user insists.
+    SecretLink { address: String, secrets: Vec<String> },
+    /// The editor has unsaved text in these files, which the work in this form would lack.
+    /// `has_failed` says that they could not be saved from here.
+    Unsaved { files: Vec<wire::Path>, form: wire::Form, has_failed: bool },
+    /// The file of all works lacks text that is unsaved in the editor of this lab.
+    UnsavedElsewhere { slot: Slot },
     /// The lesson could not be loaded.
     Elsewhere { address: String, reason: String },
     /// A work that is none, or of a newer page; why.
@@ -124,12 +128,12 @@ impl Notice {
     }
 
     /// The offer of a link, whose address begins with `base`.
-    pub(crate) fn of_link(wire::Link { end, secrets, redacted }: wire::Link, base: &str) -> Self {
+    pub(crate) fn of_link(wire::Link { end, secrets }: wire::Link, base: &str) -> Self {
         let address = [base, &end].concat();
         if secrets.is_empty() {
             return Self::Link { address };
         }
-        Self::SecretLink { address, secrets, redacted: redacted.map(|end| [base, &end].concat()) }
+        Self::SecretLink { address, secrets }
     }
 
     /// A message about files that were handed in.
@@ -167,7 +171,7 @@ impl Notice {
             || matches!(self, Self::ChangedCopy { .. } | Self::Trial(_) | Self::MissingEdition)
             || matches!(self, Self::Common(wire::Notice::OtherEnd | wire::Notice::Plain(_)))
             || matches!(self, Self::Common(wire::Notice::Files(Told::NotPut(..))))
-            || matches!(self, Self::BetterAttempt { .. })
+            || matches!(self, Self::BetterAttempt { .. } | Self::Unsaved { .. })
             || self.is_of_offer()
             || self.is_long_paste()
     }

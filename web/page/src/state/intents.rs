@@ -9,7 +9,7 @@ use crate::shared::{
 };
 use crate::{certificate, editing, terminal, timeline};
 use ::terminal::WorkbenchInput;
-use wire::{Form, Path, ToWorker};
+use wire::{Path, ToWorker};
 
 impl State {
     pub(super) fn intend(&mut self, intent: Intent) -> Vec<Effect> {
@@ -83,11 +83,11 @@ impl State {
             }
             Intent::Read(target, handed) => vec![Effect::Read(self.direct_files(target), handed)],
             Intent::HandOut => deferred::run(|| self.hand_out()),
-            Intent::Share(form) => {
-                shared.menu = None;
-                let sight = self.map.sight().filter(|_| matches!(form, Form::Link));
-                vec![Effect::Workbench(sight.map_or(ToWorker::Share(form), ToWorker::ShareSight))]
+            Intent::Share(form) => self.share(form, false),
+            Intent::SaveAndShare(form) => {
+                vec![Effect::Workbench(ToWorker::SaveEdits(self.editing.unsaved.clone(), form))]
             }
+            Intent::ShareAsSaved(form) => self.share_as_saved(form),
             Intent::Copy(text) => vec![Effect::Copy(text)],
             Intent::Download { name, text } => vec![Effect::Download { name, text }],
         }

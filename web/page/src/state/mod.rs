@@ -125,6 +125,8 @@ pub(crate) enum Action {
     /// Files go into the working directory of this machine's terminal, or else of the open one.
     Put(String, Vec<Read>),
     Saved(Save),
+    /// The lab has saved these texts of the editor, and the work is to be shared in this form.
+    EditsSaved(Vec<wire::Edit>, wire::Form),
     Simulator(Said<Simulator>),
     /// A message of the simulator.
     Heard(Said<Vec<u8>>),
@@ -255,6 +257,10 @@ impl State {
                 vec![Effect::Workbench(ToWorker::Put(machine, files))]
             }
             Action::Saved(save) => set(&mut self.save, save),
+            Action::EditsSaved(edits, form) => {
+                let kept = self.editing.forget(&edits);
+                and(self.share(form, true), kept)
+            }
             Action::Simulator(said) => {
                 let Some(simulator) = said.of_present_worker() else { return Vec::new() };
                 let listens = simulator == Simulator::Here;
@@ -284,8 +290,10 @@ fn add_notice(notices: &mut Vec<Notice>, notice: Notice) -> Vec<Effect> {
     notices.retain(|old| !(old.is_question() && notice.is_question()));
     notices.retain(|old| !matches!((old, &notice), (Notice::HandIn(_), Notice::HandIn(_))));
     // These answer a form at the home's foot, which the whole course parts from the notices.
-    let asks = matches!(notice, Notice::Handover(_) | Notice::ConfirmLeaving { .. })
-        || matches!(&notice, Notice::HandIn(hand_in) if !hand_in.is_complete());
+    let asks = matches!(
+        notice,
+        Notice::Handover(_) | Notice::ConfirmLeaving { .. } | Notice::Unsaved { .. }
+    ) || matches!(&notice, Notice::HandIn(hand_in) if !hand_in.is_complete());
     if !notices.contains(&notice) {
         notices.push(notice);
     }

@@ -1,9 +1,9 @@
 //! What the menu Share acts on. That is always what the screen shows, never a lab behind it.
 
-use super::State;
+use super::{State, add_notice};
 use crate::platform::frame;
-use crate::shared::{Effect, Screen, Shareable};
-use wire::ToWorker;
+use crate::shared::{Effect, Notice, Screen, Shareable};
+use wire::{Form, Purpose, ToWorker};
 
 impl State {
     pub(crate) fn shareable(&self) -> Shareable {
@@ -21,6 +21,29 @@ impl State {
             lab: shows_lab && !is_writing && recorder.is_none(),
             map: shows_lab,
         }
+    }
+
+    /// `has_failed` says that the unsaved texts have just been offered to the lab, in vain.
+    pub(super) fn share(&mut self, form: Form, has_failed: bool) -> Vec<Effect> {
+        let holds_files =
+            !matches!(form, Form::Script | Form::Report | Form::All(_, Purpose::Certificate));
+        let files = Vec::from_iter(self.editing.unsaved.iter().map(|edit| edit.at.clone()));
+        if !holds_files || files.is_empty() {
+            return self.share_as_saved(form);
+        }
+        self.close_share_questions();
+        add_notice(&mut self.shared.notices, Notice::Unsaved { files, form, has_failed })
+    }
+
+    pub(super) fn share_as_saved(&mut self, form: Form) -> Vec<Effect> {
+        self.close_share_questions();
+        let sight = self.map.sight().filter(|_| matches!(form, Form::Link));
+        vec![Effect::Workbench(sight.map_or(ToWorker::Share(form), ToWorker::ShareSight))]
+    }
+
+    fn close_share_questions(&mut self) {
+        self.shared.menu = None;
+        self.shared.notices.retain(|notice| !matches!(notice, Notice::Unsaved { .. }));
     }
 
     pub(super) fn hand_out(&mut self) -> Vec<Effect> {

@@ -3,6 +3,7 @@
 use super::*;
 use crate::shared::{Menu, Speed};
 use crate::teaching::draft::Write;
+use lesson::format::edition::{for_students, with_homework};
 
 /// The state after an action, and its effects.
 fn after(mut state: State, action: Action) -> (State, Vec<Effect>) {
@@ -71,6 +72,38 @@ fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
     assert_eq!(saved, [Effect::Download { name: "redes.md".into(), text }]);
     reduce(&mut state, write(Write::Try));
     assert_eq!(state.terminal.open, "", "the next frame chooses the step's machine");
+}
+
+#[test]
+fn the_editor_does_not_open_a_student_edition() {
+    let text = for_students(&with_homework(&authoring::skeleton("redes", "Redes"), true));
+    let open = Action::Teach(teaching::Action::Write(Write::Text("a.md".into(), text.into())));
+    let (state, effects) = after(State::default(), open);
+    assert!(state.teaching.draft.is_none() && effects.is_empty());
+    assert_eq!(state.shared.notices.len(), 1);
+}
+
+#[test]
+fn a_download_waits_until_unsaved_text_is_saved_or_given_up() {
+    let at = wire::Path { machine: "node1".into(), path: "/root/a.yml".into() };
+    let edits = vec![wire::Edit { at, text: "typed".into(), base: 0 }];
+    let form = wire::Form::All(Student::default(), wire::Purpose::Leaving);
+    let share = Effect::Workbench(ToWorker::Share(form.clone()));
+    let (state, _) = after(State::default(), Action::Edit(editing::Action::Kept(edits.clone())));
+    let (asked, effects) = after(state, Action::Page(Intent::Share(form.clone())));
+    assert!(!effects.contains(&share));
+    for (answer, is_shared, unsaved) in [
+        (Action::Page(Intent::ShareAsSaved(form.clone())), true, 1),
+        (Action::EditsSaved(edits, form.clone()), true, 0),
+        (Action::EditsSaved(Vec::new(), form), false, 1),
+    ] {
+        let (state, effects) = after(asked.clone(), answer);
+        assert_eq!(
+            (effects.contains(&share), state.shared.notices.is_empty()),
+            (is_shared, is_shared)
+        );
+        assert_eq!(state.editing.unsaved.len(), unsaved);
+    }
 }
 
 #[test]

@@ -56,23 +56,13 @@ pub(crate) use slot::Slot;
 
 use lesson::work::stored;
 use part::Part;
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 use terminal::WorkbenchInput;
-use wire::Path;
+use wire::Edit;
 
 /// The editor's texts that differ from their files.
 pub(crate) type Unsaved = Vec<Edit>;
-
-/// A text that was typed into the editor. Serde also reads it from a list of the first two fields.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Edit {
-    pub(crate) at: Path,
-    pub(crate) text: String,
-    /// A hash of the file's text from which this one was made, or 0 if that is unknown.
-    #[serde(default)]
-    pub(crate) base: u64,
-}
 
 /// The slot of the free lab that was open last.
 pub(crate) fn free_lab() -> Slot {

@@ -309,11 +309,18 @@ impl Seat {
 
     /// The works that the file of all works lacks, whole or in part.
     pub(crate) fn not_downloaded(self, entries: &[Entry]) -> Vec<Slot> {
-        let has_unsaved = |slot: &Slot| Journal::at(self, slot).get(Part::Unsaved).is_some();
+        let unsaved = self.with_unsaved_text();
         let is_missing =
-            |it: &&Entry| it.summary.is_begun && !it.travels || has_unsaved(&it.summary.slot);
+            |it: &&Entry| it.summary.is_begun && !it.travels && !unsaved.contains(&it.summary.slot);
         let slots = entries.iter().filter(is_missing).map(|entry| entry.summary.slot.clone());
-        slots.chain(self.damaged()).collect()
+        slots.chain(self.damaged()).chain(unsaved.clone()).collect()
+    }
+
+    /// The labs whose editor has text that is in no file.
+    pub(crate) fn with_unsaved_text(self) -> Vec<Slot> {
+        let mut slots = self.slots();
+        slots.retain(|slot| Journal::at(self, slot).get(Part::Unsaved).is_some());
+        slots
     }
 
     /// Deletes what the student's file holds, but for the records, and says whether that was all.

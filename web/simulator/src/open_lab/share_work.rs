@@ -47,7 +47,7 @@ impl OpenLab {
     fn offer_link(&mut self, suffix: &str) {
         let end = self.link(self.work()) + suffix;
         let secrets = labels(&self.secrets_in(&end));
-        self.out.push(FromWorker::Link(Link { end, secrets, redacted: None }));
+        self.out.push(FromWorker::Link(Link { end, secrets }));
     }
 
     /// A link lacks most typos that the work has, so the link itself is searched.

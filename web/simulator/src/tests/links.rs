@@ -7,7 +7,7 @@ use lesson::work::Head;
 use lesson::{Work, rehearse};
 use rehearsal::Plan;
 use terminal::{Key, WorkbenchInput};
-use wire::rehearsing::{Asked, LINK};
+use wire::rehearsing::{Asked, LINK, Told};
 use wire::{Form, FromWorker, Link, ToWorker};
 
 fn free_lab() -> Page {
@@ -101,16 +101,39 @@ fn the_link_of_a_stack_has_other_passwords_and_the_same_findings() {
     let stack = "services:\n  cache:\n    image: redis:7\n    \
         command: redis-server --requirepass hunter2\n    \
         healthcheck: {test: redis-cli -a hunter2 ping | grep PONG}\n";
-    let link = Page::default().link(ToWorker::Rehearse(Asked::Link(stack.into())));
+    let news = Page::default().give(ToWorker::Rehearse(Asked::Link(stack.into())));
+    let Some(FromWorker::Rehearsed(Told::Link(link))) = news.into_iter().next() else { panic!() };
+    assert_eq!(link.values[0], "command: redis-server --requirepass example_password_1");
+    assert_eq!(link.values[2..], ["image: redis:7"]);
     let text = |end: &str| unpack(end.strip_prefix(LINK).unwrap()).unwrap();
     let redacted = text(&link.redacted.unwrap());
-    assert_eq!(text(&link.end), stack);
+    assert_eq!(text(&link.whole), stack);
     assert!(!redacted.contains("hunter2"), "{redacted}");
     let findings = |text: &str| {
         let rehearsal = rehearse::whole(Plan::new(text.to_owned(), (1, 1))).unwrap();
         Vec::from_iter(rehearsal.report().findings.iter().map(|finding| finding.code))
     };
     assert_eq!(findings(&redacted), findings(stack));
+}
+
+#[test]
+fn unsaved_texts_are_saved_unless_their_file_has_changed() {
+    let mut page = free_lab();
+    let edit = |path: &str, text: &str, base: &str| wire::Edit {
+        at: wire::Path { machine: "node1".into(), path: path.into() },
+        text: text.into(),
+        base: wire::Edit::hash(base),
+    };
+    let mut save = |edits: &[wire::Edit]| {
+        let saved =
+            |news| if let FromWorker::EditsSaved(saved, _) = news { Some(saved) } else { None };
+        page.give(ToWorker::SaveEdits(edits.to_vec(), Form::File)).into_iter().find_map(saved)
+    };
+    let new = [edit("/root/a", "one", ""), edit("/root/b", "one", "")];
+    assert_eq!(save(&new).unwrap(), new);
+    let changed =
+        [edit("/root/a", "two", "one"), edit("/root/b", "two", "other"), edit("/root", "", "")];
+    assert_eq!(save(&changed).unwrap(), changed[..1]);
 }
 
 #[test]

@@ -9,12 +9,14 @@ mod from_lab;
 use crate::open_lab::labels;
 use lesson::rehearse;
 use locale::{Language, say};
-use rehearsal::{Level, Progress, Rehearsal, Step, outline, passwords};
+use rehearsal::passwords::{self, Examples, Field};
+use rehearsal::{Level, Progress, Rehearsal, Step, outline};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use support::Rc;
 use terminal::Workbench;
-use wire::rehearsing::{Asked, Entry, Form, LINK, Section, Stand, Told};
-use wire::{FromWorker, Link, Notice};
+use wire::rehearsing::{Asked, Entry, Form, LINK, Section, StackLink, Stand, Told};
+use wire::{FromWorker, Notice};
 
 #[derive(Default)]
 pub(crate) struct Rehearser {
@@ -77,7 +79,7 @@ impl Rehearser {
             Asked::Replay(form, trial) => {
                 self.rehearsal_of(&form).ok().and_then(|it| replay(it, trial))
             }
-            Asked::Link(text) => return vec![FromWorker::Link(link(&text))],
+            Asked::Link(text) => return vec![FromWorker::Rehearsed(Told::Link(link(&text)))],
         };
         told.map(FromWorker::Rehearsed).into_iter().collect()
     }
@@ -103,11 +105,20 @@ impl Rehearser {
     }
 }
 
-fn link(stack: &str) -> Link {
+fn link(stack: &str) -> StackLink {
     let pack = |text: &str| lesson::format::link::pack(LINK, text);
-    let (replaced, secrets) = passwords::replace_in_stack(stack);
-    let redacted = replaced.as_deref().filter(|_| !secrets.is_empty()).map(pack);
-    Link { end: pack(stack), secrets: labels(&secrets), redacted }
+    let (replaced, secrets) = Examples::default().replace_in(stack);
+    let text = replaced.as_deref().unwrap_or(stack);
+    let mut fields = passwords::fields(text);
+    fields.sort_by_key(|field| field.is_harmless);
+    let mut listed = BTreeSet::new();
+    let mut values = Vec::from_iter(fields.into_iter().map(|Field { name, span, .. }| {
+        let separator = if name == "#" { "" } else { ":" };
+        format!("{name}{separator} {}", text[span].trim().trim_matches(['"', '\'']))
+    }));
+    values.retain(|value| listed.insert(value.clone()));
+    let redacted = replaced.as_deref().map(pack);
+    StackLink { whole: pack(stack), secrets: labels(&secrets), redacted, values }
 }
 
 fn replay(rehearsal: &mut Rehearsal, trial: usize) -> Option<Told> {
