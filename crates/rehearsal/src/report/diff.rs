@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 const CONTEXT: usize = 2;
 const MASK: &str = "***";
 /// Words of YAML, the shell and health checks, which say nothing about a value.
-const SYNTAX: &str = "| |- |+ > >- >+ && || ; CMD CMD-SHELL http localhost //localhost";
+const SYNTAX: &str = "| |- |+ > >- >+ && || ; CMD CMD-SHELL true false http localhost //localhost";
 /// A shorter lower-case word or number of one field may well be in the fix for another.
 const MIN_UNIQUE_LENGTH: usize = 10;
 

@@ -60,11 +60,7 @@ fn no_command_replaces_an_unrelated_file() {
         ("export aula.md --html -o notes.html", "notes.html", "--force"),
         ("grade class --lessons aula.md --csv -o term.csv", "term.csv", "--force"),
         ("grade class --lessons aula.md --json -o class/term.json", "class/term.json", "--force"),
-        (
-            "grade class --lessons aula.md --moodle --max 10 -o term.csv",
-            "term-matricula.csv",
-            "--force",
-        ),
+        ("grade class --lessons aula.md --moodle --max 10 -o term.csv", "term.csv", "--force"),
         ("grade class aula.md --decisions term.json --answer a=b", "term.json", "term.json"),
         ("play aula.md --save term.json", "term.json", "term.json"),
         ("translate aula.md --to en", "en/aula.txt", "aula.txt"),

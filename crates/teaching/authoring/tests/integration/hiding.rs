@@ -149,7 +149,7 @@ fn is_leaked(text: &str) -> bool {
 #[test]
 fn a_planted_mark_is_absent_or_the_hand_out_is_refused() {
     let mut refused = 0;
-    for seed in test_support::sweep::sample(200, 0..20_000) {
+    for seed in test_support::sweep::sample(600, 0..5000) {
         let dice = &mut Dice::new(seed);
         let constructs = [(); 2].map(|()| dice.pick(&[REMOVED, REMOVED, FOREIGN]));
         let body = constructs.map(|constructs| {
