@@ -56,7 +56,7 @@ addEventListener("keydown", (event) => {
   const { target } = event;
   const button = STEPS[event.key] && document.querySelector(`.slide-tools [data-go=${STEPS[event.key]}]`);
   const isIdle = target.id === "prompt" && !target.value && !target.closest(".edits");
-  const isWanted = target.closest?.(FIELD + ", input, [role=tab], .split") && !isIdle;
+  const isWanted = target.closest?.(FIELD + ", input, [role=tab], .split, dialog") && !isIdle;
   if (!button || isWanted || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   event.stopPropagation();

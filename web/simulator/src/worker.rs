@@ -38,7 +38,6 @@ impl Worker {
 
             ToWorker::Advance(us) => lab.pass_steadily(us),
             ToWorker::Auto(ms) => lab.pass_automatically(ms),
-            ToWorker::Follow(ms) => lab.follow(u64::from(ms)),
             ToWorker::Skip(to) => lab.hurry_to(to),
             ToWorker::NextEvent => lab.next_event(),
 
@@ -64,7 +63,7 @@ impl Worker {
             ToWorker::RecoverFiles => lab.recover_files(),
             ToWorker::Travel(to) => lab.travel(to),
             ToWorker::Choose(branch) => lab.choose(branch),
-            ToWorker::Review => lab.begin_review(),
+            ToWorker::Explain { prefers_request } => news.push(lab.explain(prefers_request)),
 
             ToWorker::Customer(of, at) => lab.show_customer(of, at),
             ToWorker::Why(picked) => lab.screen.pick(picked),

@@ -3,7 +3,7 @@
 use crate::Survey;
 use crate::rehearsing::DeployedStack;
 use api::{TaskId, Timestamp};
-use lab::{Flight, Machine, RequestId, View};
+use lab::{Machine, RequestId, View};
 use lesson::explanations::file_error::FileError;
 use lesson::format::markdown::Block;
 use lesson::story::Story;
@@ -74,12 +74,10 @@ pub struct Frame {
     pub awaited: Timestamp,
     /// An earlier instant is shown.
     pub past: bool,
-    /// That is because an election is seen again, and whatever the learner does ends it.
-    pub is_review: bool,
     /// Ways that were left, the oldest first: where each ended, its first own command.
     pub others: Rc<Vec<(Timestamp, String)>>,
-    /// Messages of raft on their way, while they are followed.
-    pub flights: Rc<Flights>,
+    /// The player has something to show.
+    pub can_explain: bool,
     /// A kept lab is being played again: so many percent.
     pub playing: Option<u32>,
     /// The page made this picture itself, because the simulator has not started the lab yet.
@@ -92,11 +90,6 @@ impl Frame {
     /// The parts of the page that the lesson asks for.
     pub fn shows(&self) -> &[Show] {
         self.lesson.as_ref().map_or(&[], |lesson| &lesson.view.show)
-    }
-
-    /// Whether the learner has gone to an earlier instant, where typing begins a new branch.
-    pub const fn has_travelled(&self) -> bool {
-        self.past && !self.is_review
     }
 
     /// The instant as the timeline shows it: while time runs, whole seconds are enough.
@@ -121,7 +114,7 @@ pub struct Traffic {
     pub former: Option<Strip>,
     /// The way of the last customer.
     pub way: Option<Rc<Story>>,
-    /// The services that matter now. The others fade.
+    /// The services that matter now.
     pub services: Vec<String>,
 }
 
@@ -227,15 +220,8 @@ pub struct Election {
     pub caption: String,
     /// The manager that led before.
     pub former_leader: Option<Machine>,
-    /// It has a winner, so it can be seen again.
+    /// It has a winner.
     pub is_decided: bool,
-}
-
-/// Messages of raft as they were at an instant.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Flights {
-    pub now: Timestamp,
-    pub list: Vec<Flight>,
 }
 
 /// A line that ended, and the meaning of its error.

@@ -5,6 +5,7 @@
 //!
 //! **Invariant:** nothing here knows the page's state or the simulator's workbench.
 
+pub mod explanation;
 pub mod files;
 mod frame;
 pub mod hand_out;
@@ -49,8 +50,6 @@ pub enum ToWorker {
     Advance(u64),
     /// Real milliseconds go by at the speed "auto".
     Auto(u32),
-    /// Real milliseconds go by, and raft's messages are followed.
-    Follow(u32),
     Skip(Timestamp),
     TurnPage,
     NextEvent,
@@ -62,8 +61,10 @@ pub enum ToWorker {
     Customer(Try, Timestamp),
     /// The request that a link has shown is wanted.
     Recall(Sight),
-    /// The last election is played again, slowly.
-    Review,
+    /// The player is to open, with the last request if the map shows that.
+    Explain {
+        prefers_request: bool,
+    },
     StepStart,
     /// The simulator has nothing else to do, and may play one slice of its search for a recovery.
     Search,
@@ -139,7 +140,7 @@ pub enum ToWorker {
 impl ToWorker {
     /// Whether the order only lets the time of one picture pass.
     pub const fn is_time(&self) -> bool {
-        matches!(self, Self::Advance(_) | Self::Auto(_) | Self::Follow(_))
+        matches!(self, Self::Advance(_) | Self::Auto(_))
     }
 
     /// Whether the page gives the order by itself, so that nobody waits for its answer.
@@ -224,6 +225,7 @@ pub enum FromWorker {
     /// The page is offered as one document with the course of this link.
     OneFile(String),
     Link(Link),
+    Explained(explanation::Playlist),
     /// These texts are in the lab's files now. The form is the one that waits for them.
     EditsSaved(Vec<Edit>, Form),
     /// For a report: the last command with its output, the end of the lab's address, and the labels

@@ -142,7 +142,7 @@ impl Part {
     /// The part that has a key.
     #[must_use]
     pub fn of(key: &str) -> Self {
-        const LATER: [&str; 19] = [
+        const LATER: [&str; 20] = [
             "advice",
             "coach.argument",
             "coach.compare",
@@ -154,6 +154,7 @@ impl Part {
             "diagnose",
             "embed",
             "enxame",
+            "explain",
             "finding",
             "page.record",
             "reference",

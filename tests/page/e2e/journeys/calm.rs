@@ -20,7 +20,7 @@ fn a_lesson_begins_with_few_controls_and_a_free_lab_with_all() -> Result<()> {
     open(&journey, "")?;
     let controls = journey.script(CONTROLS, &json!([]))?;
     ensure!(controls.as_array().context("no list")?.len() <= 25, "{controls}");
-    let tools = ["faults", "mode=raft", "models", "add-machine", "project"];
+    let tools = ["faults", "models", "add-machine", "project"];
     for tool in tools {
         ensure!(!journey.has(&format!("[data-{tool}]"))?, "a beginner is offered {tool}");
     }

@@ -64,8 +64,6 @@ fn no_screen_has_a_barrier() -> Result<()> {
     more(&journey, "clock")?;
     journey.see("[data-continue]")?;
     look("a finished step, a request, a folded table, the clock")?;
-    more(&journey, "star")?;
-    look("raft")?;
     let slip = "printf 'services:\\n  a:\\n    imagem: x' > a.yml; docker stack deploy -c a.yml a";
     run(&journey, slip, "not allowed")?;
     journey.click("[data-open-line]")?;
@@ -105,8 +103,11 @@ fn no_screen_has_a_barrier() -> Result<()> {
     look("a task that every node refuses")?;
     run(&journey, "cortar worker2; cortar manager1; sleep 30; echo fim$?", "fim0")?;
     journey.see(".loss")?;
-    journey.see("[data-review]")?;
     look("an election under traffic")?;
+    journey.click("[data-explain]")?;
+    journey.see(".player .scene")?;
+    look("the player")?;
+    journey.keys(&e2e::key::ESCAPE.to_string())?;
     journey.viewport(390, 844)?;
     journey.click("[data-open-tab=map]")?;
     look("an election on a phone")?;

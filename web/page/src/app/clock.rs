@@ -3,14 +3,13 @@
 //! its time stands still.
 
 use crate::platform::dom;
-use crate::shared::{Mode, Speed};
+use crate::shared::Speed;
 use crate::state::{Action, State};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
-use web_common::managers::Seat;
 use yew::Callback;
 
 /// The page rests when nothing has stirred for so many milliseconds.
@@ -95,10 +94,8 @@ pub(super) fn is_lively(State { shared, time, absence, .. }: &State) -> bool {
     let frame = &shared.frame;
     let runs = frame.terminals.iter().any(|(_, view)| view.busy && !view.edits());
     let waits = frame.lesson.as_ref().is_some_and(|it| it.showing || !it.due.is_empty());
-    let elects = shared.picture.election.as_ref().is_some_and(|election| !election.is_decided)
-        && shared.picture.seats.iter().any(Seat::has_majority);
+    let elects = shared.picture.is_electing();
     let repairs = frame.demo.as_ref().is_some_and(|demo| demo.stage.is_repairing());
-    let is_watched =
-        time.speed != Speed::Auto || shared.mode == Mode::Raft || frame.past || elects || repairs;
+    let is_watched = time.speed != Speed::Auto || frame.past || elects || repairs;
     frame.playing.is_some() || !time.paused && !absence.stands() && (runs || waits || is_watched)
 }

@@ -236,11 +236,12 @@ impl Component for App {
                 { self.bar(seconds) }
                 <Notices {language} notices={shared.notices.clone()} dropping={state.dropping}
                     student={self.student_to_show().filter(|_| !shared.projector)}
-                    past={shared.frame.has_travelled().then_some(shared.frame.now)}
+                    past={shared.frame.past.then_some(shared.frame.now)}
                     stands={state.absence.stands() && shared.screen == Screen::Lab}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
-                { self.hand_out_dialog() }
+                { self.hand_out_dialog().unwrap_or_default() }
+                { self.player().unwrap_or_default() }
                 <Voice spoken={shared.spoken.clone()} />
             </div>
         }

@@ -9,7 +9,7 @@ use crate::editing::FilesPane;
 use crate::home::Home;
 use crate::learning::{Coach, Forming, LessonPane, countdown, gate};
 use crate::lessons;
-use crate::map::Map;
+use crate::map::{Map, Player};
 use crate::platform::{deferred, frame};
 use crate::rehearsing::rehearsal;
 use crate::shared::{Destination, Mode, Screen, Tab};
@@ -67,6 +67,11 @@ impl App {
         Some(deferred::run(|| html! { <HandOutDialog {language} {dialog} {dispatch} /> }))
     }
 
+    pub(super) fn player(&self) -> Option<Html> {
+        let (language, playlist) = (self.state.shared.language, self.state.map.playlist.clone()?);
+        Some(deferred::run(|| html! { <Player {language} {playlist} dispatch={&self.to.map} /> }))
+    }
+
     /// The editor or the browser, where the map's pane has one.
     fn bench(&self) -> Html {
         let State { shared, editing, terminal, .. } = &self.state;
@@ -81,7 +86,7 @@ impl App {
                 <Browser {language} page={frame.page.clone()} machine={terminal.open.clone()}
                     dispatch={&self.to.page} />
             },
-            Mode::Map | Mode::Raft | Mode::Table => html! {},
+            Mode::Map | Mode::Table => html! {},
         }
     }
 
@@ -134,7 +139,7 @@ impl App {
                 <div class="guide">
                     { self.lesson() }
                     <Coach context={self.prose()} lesson={frame.lesson.clone()} {seconds}
-                        edits={self.state.shows_editor()}
+                        edits={self.state.shows_editor()} can_explain={frame.can_explain}
                         is_asked_for={self.state.window.shows_step}
                         hang={frame.hang.clone()} undone={frame.undone.clone()}
                         dispatch={&to.learning} />

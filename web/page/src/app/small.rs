@@ -45,7 +45,7 @@ impl App {
                 { match shared.mode {
                     Mode::Files => tab(Tab::Map, "file", text!(language => "page.files")),
                     Mode::Browser => tab(Tab::Map, "web", text!(language => "page.browser")),
-                    Mode::Map | Mode::Raft | Mode::Table => {
+                    Mode::Map | Mode::Table => {
                         tab(Tab::Map, "map", text!(language => "page.map"))
                     }
                 } }

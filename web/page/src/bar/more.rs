@@ -28,7 +28,6 @@ pub(super) fn menu(props: &Props) -> Html {
                 { view("file", text!(language => "page.files"), Mode::Files) }
                 { view("web", text!(language => "page.browser"), Mode::Browser) }
                 { view("table", text!(language => "page.table"), Mode::Table) }
-                { view("star", "Raft", Mode::Raft) }
                 { tool("of-map", "bolt", text!(language => "page.faults"), Tool::Faults) }
                 { tool("of-map", "legend", text!(language => "page.legend"), Tool::Legend) }
                 <hr class="of-map" />

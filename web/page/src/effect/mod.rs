@@ -312,6 +312,9 @@ impl Effects {
                 return report::difference(&shown, &end, &secrets.join(", "));
             }
             FromWorker::Rehearsed(told) => Action::Rehearse(rehearsing::Action::Heard(told)),
+            FromWorker::Explained(playlist) => {
+                Action::Map(crate::map::Action::Play(Some(Rc::new(playlist))))
+            }
             FromWorker::Frame(frame) => Action::Frame(frame),
             FromWorker::Terminal(machine) if self.link.was_early() => {
                 Action::Terminal(terminal::Action::Resume(machine))

@@ -23,6 +23,7 @@ pub(crate) struct Props {
     pub(crate) edits: bool,
     /// The student has asked for the step's text, which the editor otherwise keeps folded.
     pub(crate) is_asked_for: bool,
+    pub(crate) can_explain: bool,
     pub(crate) hang: Option<String>,
     pub(crate) undone: Option<String>,
     pub(crate) dispatch: Callback<Action>,
@@ -52,7 +53,7 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 { countdown(language, lesson, props.seconds, &props.dispatch) }
             }
             <div data-message="">
-                { passed.zip(view).map(|(step, view)| result::step_result(context, step, view)) }
+                { passed.zip(view).map(|(step, view)| result::step_result(context, step, view, props.can_explain)) }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
             { props.lesson.as_ref().map(|lesson| recovery(context, lesson, &props.dispatch)) }

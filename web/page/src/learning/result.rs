@@ -1,8 +1,8 @@
 //! The end of a step: each guess beside its outcome, the sentence that stays, "Continuar".
 
 use crate::shared::{Intent, joined};
-use crate::widgets::coloured;
 use crate::widgets::prose::{Context, sentence};
+use crate::widgets::{coloured, icon, send};
 use lesson::format::markdown::Block;
 use lesson::format::open::Opened;
 use lesson::{CheckView, Comparison, LessonView, State, StepView};
@@ -11,7 +11,12 @@ use terminal::Browse;
 use yew::prelude::*;
 
 /// The result of a step that the learner has not left yet.
-pub(super) fn step_result(context: &Context, step: &StepView, lesson: &LessonView) -> Html {
+pub(super) fn step_result(
+    context: &Context,
+    step: &StepView,
+    lesson: &LessonView,
+    can_explain: bool,
+) -> Html {
     let language = context.language;
     // After an incident, the browser shows the mended site beside the account of what happened.
     let saved = site(step).filter(|_| lesson.is_mystery && !lesson.is_exam);
@@ -25,8 +30,15 @@ pub(super) fn step_result(context: &Context, step: &StepView, lesson: &LessonVie
         <div class="result">
             <p class="pair">{ coloured("c-ok", "c-done", 16) }<b>{ said }</b></p>
             { learnt(context, step) }
-            <button type="button" class="btn p" data-continue="" onclick={go_on}>
-                { text!(language => "page.go-on") }</button>
+            <div class="next-steps">
+                if can_explain {
+                    <button type="button" class="btn" data-explain-step="" aria-haspopup="dialog"
+                        onclick={send(&context.dispatch, Intent::Explain)}>
+                        { icon("play", 10) }{ text!(language => "page.explain") }</button>
+                }
+                <button type="button" class="btn p" data-continue="" onclick={go_on}>
+                    { text!(language => "page.go-on") }</button>
+            </div>
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The map: its three forms, what is picked or pointed at, and the requests that are made on it.
+//! The map: its forms, what is picked or pointed at, and the requests that are made on it.
 
 mod bar;
 mod choice;
@@ -9,8 +9,8 @@ mod layout;
 mod legend;
 mod pane;
 mod panel;
+mod player;
 mod projector;
-mod raft;
 mod requests;
 mod row;
 mod same;
@@ -27,12 +27,13 @@ pub(crate) use bar::changes::change_text;
 use choice::Choice;
 pub(crate) use layout::Size;
 pub(crate) use pane::Map;
+pub(crate) use player::Player;
 pub(crate) use row::machines_in_a_row;
 use same::Same;
 
 use crate::picture::pointed;
 use crate::platform::dom::Part;
-use crate::shared::{Effect, Intent, Menu, Mode, Shared, Speed, and, input, set};
+use crate::shared::{Effect, Intent, Menu, Mode, Shared, and, input, set};
 use api::Timestamp;
 use cut::{Cut, Cutting, Stroke};
 use lab::{Fault, RequestId};
@@ -41,6 +42,7 @@ use lesson::Switch;
 use requests::{Caller, Shown};
 use support::Rc;
 use terminal::WorkbenchInput;
+use wire::explanation::Playlist;
 use wire::{Frame, Picked, Sight, ToWorker, Try};
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -53,6 +55,8 @@ pub(crate) struct State {
     /// The learner has asked to part the network by a line across the map.
     pub(crate) cut: Option<Cutting>,
     pub(crate) request: Option<Shown>,
+    /// What the open player shows. The lab goes on behind it.
+    pub(crate) playlist: Option<Rc<Playlist>>,
     /// The latest requests, the newest first.
     requests: Vec<Shown>,
     /// The last customers, the oldest first.
@@ -79,11 +83,8 @@ pub(crate) enum Action {
     Traffic(Switch),
     /// The way of a strip's customer is shown.
     Customer(Try, Timestamp),
-    /// The last election is seen again.
-    Review,
-    EndReview,
-    /// Raft's messages fly slowly over the map.
-    SlowMotion,
+    /// The player opens with these explanations, or closes.
+    Play(Option<Rc<Playlist>>),
     /// A request is shown whole, or at one of its steps.
     Show(RequestId, Option<usize>),
     CloseRequest,
@@ -127,11 +128,9 @@ impl State {
                     Effect::Workbench(ToWorker::Customer(of, at)),
                 ]
             }
-            Action::Review => and(self.watch_at(Speed::Auto), Effect::Workbench(ToWorker::Review)),
-            Action::EndReview => {
-                vec![Effect::Workbench(ToWorker::Travel(shared.frame.end)), Effect::Focus]
+            Action::Play(playlist) => {
+                set(&mut self.playlist, playlist.filter(|own| !own.explanations.is_empty()))
             }
-            Action::SlowMotion => self.watch_at(Speed::Messages),
             Action::Show(id, step) => self.show(shared, id, step),
             Action::CloseRequest => and(self.close_request(), Effect::Focus),
             Action::StartDemo => {
@@ -164,12 +163,6 @@ impl State {
     fn is_projected(&self, shared: &Shared) -> bool {
         let needs_head = matches!(shared.menu, Some(Menu::Faults | Menu::Legend));
         shared.projector && shared.mode == Mode::Map && self.cut.is_none() && !needs_head
-    }
-
-    /// Shows the bare map, with time running at a speed.
-    fn watch_at(&mut self, speed: Speed) -> Vec<Effect> {
-        self.clear();
-        vec![Effect::Ask(Intent::Mode(Mode::Map)), Effect::Ask(Intent::Speed(speed))]
     }
 
     /// Closes the panel and the request, and ends a line across the map.

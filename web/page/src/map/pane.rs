@@ -5,10 +5,9 @@ use super::draw::{Canvas, slide_to_save};
 use super::focus::{escape, use_kept_focus};
 use super::legend::legend;
 use super::panel::panel;
-use super::raft::raft_pane;
 use super::services::Services;
 use super::table::tables;
-use super::{Action, Caller, Choice, Cutting, Same, Shown, Size, Stroke, projector};
+use super::{Action, Caller, Choice, Cutting, Same, Shown, Size, Stroke, player, projector};
 use crate::picture::Picture;
 use crate::platform::dom;
 use crate::shared::{Intent, Menu, Mode, Shared, Speed, Tab, Tool, Tools};
@@ -19,7 +18,7 @@ use locale::{Language, say, text};
 use rehearsal::diagnosis::Diagnosis;
 use support::Rc;
 use web_common::steps;
-use wire::{Because, Demo, Flights, Log, Narration, Picked, Traffic};
+use wire::{Because, Demo, Log, Narration, Picked, Traffic};
 use yew::prelude::*;
 
 /// A phone has room for so many machines in a row.
@@ -62,9 +61,8 @@ pub(crate) struct Props {
     pub(crate) narration: Rc<Vec<Narration>>,
     pub(crate) pointed: Option<Picked>,
     pub(crate) cut: Option<Cutting>,
-    pub(crate) flights: Rc<Flights>,
     pub(crate) speed: Speed,
-    pub(crate) is_review: bool,
+    pub(crate) can_explain: bool,
     /// The lab is still to begin.
     pub(crate) coming: bool,
     /// A narrow screen shows this pane.
@@ -94,7 +92,12 @@ impl super::State {
             requests: Same(frame.requests.clone()),
             traffic: frame.traffic.clone().map(Same),
             expects_traffic: frame.lesson.as_ref().is_some_and(|lesson| lesson.has_traffic),
-            customers: Same(self.customers.clone()),
+            // Visitors play no part in a vote, and would be the brightest things on the map.
+            customers: Same(if shared.picture.is_electing() {
+                Rc::default()
+            } else {
+                self.customers.clone()
+            }),
             demo: frame.demo.clone(),
             first_command: step.and_then(|step| steps::first_command_in(&step.body)),
             leads: frame.demo.is_some() && shared.mode == Mode::Map && !self.has_left_demo,
@@ -105,9 +108,8 @@ impl super::State {
             narration: frame.narration.clone(),
             pointed: self.pointed.clone(),
             cut: self.cut,
-            flights: frame.flights.clone(),
             speed: Speed::default(),
-            is_review: frame.is_review,
+            can_explain: frame.can_explain,
             coming: frame.preview,
             here: shared.tab == Tab::Map || shared.projector && shared.tab == Tab::Lesson,
             dispatch,
@@ -157,8 +159,7 @@ pub(crate) fn Map(props: &Props) -> Html {
         Mode::Files => html! {},
         Mode::Map if props.is_projected => html! { <Canvas ..props.clone() /> },
         Mode::Map | Mode::Browser => html! { <Canvas ..still.clone() /> },
-        Mode::Raft | Mode::Table if props.coming => to_come(language),
-        Mode::Raft => raft_pane(props),
+        Mode::Table if props.coming => to_come(language),
         Mode::Table => tables(language, &props.picture, &props.dispatch),
     };
     html! {
@@ -194,7 +195,6 @@ fn head(props: &Props) -> Html {
         }
         html! {
             <button type="button" aria-pressed={yes(props.mode == mode)} data-mode={id}
-                title={(mode == Mode::Raft).then(|| text!(language => "page.word.raft"))}
                 onclick={ask(Intent::Mode(mode))}>{ label }</button>
         }
     };
@@ -205,10 +205,11 @@ fn head(props: &Props) -> Html {
             <h2 class="vh">{ match props.mode {
                 Mode::Files => text!(language => "page.files"),
                 Mode::Browser => text!(language => "page.browser"),
-                Mode::Map | Mode::Raft | Mode::Table => text!(language => "page.map"),
+                Mode::Map | Mode::Table => text!(language => "page.map"),
             } }</h2>
             <Services {language} picture={props.picture.clone()} choice={props.choice.clone()}
                 dispatch={props.dispatch.clone()} />
+            if props.can_explain { { player::button(language, &props.dispatch) } }
             if props.tools.has(Tool::Faults) {
                 <div class="hang wide">
                     <button type="button" class="btn q s" aria-expanded={yes(faults_open)}
@@ -229,12 +230,9 @@ fn head(props: &Props) -> Html {
                     if legend_open { { legend(language) } }
                 </div>
             }
-            if [Mode::Raft, Mode::Table, Mode::Files, Mode::Browser].into_iter().any(has) {
+            if [Mode::Table, Mode::Files, Mode::Browser].into_iter().any(has) {
                 <div class="seg sm" role="group" aria-label={text!(language => "page.view-as")}>
                     { mode(Mode::Map, text!(language => "page.map"), "map") }
-                    if props.picture.swarm || props.mode == Mode::Raft {
-                        { mode(Mode::Raft, "Raft", "raft") }
-                    }
                     { mode(Mode::Table, text!(language => "page.table"), "table") }
                     { mode(Mode::Files, text!(language => "page.files"), "files") }
                     { mode(Mode::Browser, text!(language => "page.browser"), "browser") }

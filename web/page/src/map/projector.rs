@@ -1,8 +1,8 @@
 //! What a slide needs beside the map: its title, and on a projector its few buttons.
 
-use super::Action;
-use super::bar::{close, raft_line, request, strip};
+use super::bar::{close, request, strip};
 use super::pane::Props;
+use super::{Action, player};
 use crate::picture::squeeze;
 use locale::text;
 use wire::Frame;
@@ -41,8 +41,8 @@ pub(super) fn tools(props: &Props) -> Html {
             if let Some(shown) = &props.request {
                 { request::stepper(language, shown, dispatch) }
                 { close(language, dispatch, Action::CloseRequest) }
-            } else {
-                { raft_line::review_button(props) }
+            } else if props.can_explain {
+                { player::button(language, dispatch) }
             }
             { switch }
         </div>

@@ -27,9 +27,9 @@ pub(super) fn notes(language: Language, picture: &Picture, card: &Card) -> Vec<W
     add(!card.plugged, Ink::Fault, text!(language => "page.cut"));
     add(card.powered && !card.daemon, Ink::Fault, text!(language => "page.no-daemon"));
     add(card.is_still_listed, Ink::Mark, text!(language => "page.still-listed"));
-    add(card.status == Some(NodeState::Down), Ink::Fault, "Down");
-    add(card.status == Some(NodeState::Disconnected), Ink::Fault, "Disconnected");
-    add(card.status == Some(NodeState::Unknown), Ink::Fault, "Unknown");
+    if let Some(state) = differing_belief(picture, card) {
+        add(true, Ink::Mark, &say!(language => "page.belief.node", state));
+    }
     add(card.availability == Some(Availability::Drain), Ink::Mark, "drain");
     add(card.availability == Some(Availability::Pause), Ink::Mark, "pause");
     add(card.part > 0, Ink::Mark, &say!(language => "page.side", number = card.part));
@@ -37,12 +37,23 @@ pub(super) fn notes(language: Language, picture: &Picture, card: &Card) -> Vec<W
     let ports = lesson::closed_ports(&card.closed);
     add(!card.closed.is_empty(), Ink::Fault, &say!(language => "page.port-closed", ports));
     add(card.slow_ms > 0, Ink::Fault, &say!(language => "page.slow", ms = card.slow_ms));
-    add(card.is_unreachable, Ink::Fault, "Unreachable");
-    add(picture.is_ghost(card), Ink::Mark, text!(language => "page.belief.ready"));
     if let Some(swarm) = card.swarm {
         add(picture.has_several_swarms, Ink::Mark, &format!("swarm {}", swarm + 1));
     }
     notes
+}
+
+/// The swarm's word for a machine, where the machine's own state does not lead one to expect it.
+fn differing_belief(picture: &Picture, card: &Card) -> Option<&'static str> {
+    let has_fault = !card.powered || card.frozen || !card.plugged || !card.daemon;
+    match card.status? {
+        _ if picture.is_ghost(card) => Some("Ready"),
+        _ if has_fault || !card.is_belief_shared => None,
+        NodeState::Down => Some("Down"),
+        NodeState::Disconnected => Some("Disconnected"),
+        NodeState::Unknown => Some("Unknown"),
+        NodeState::Ready => card.is_unreachable.then_some("Unreachable"),
+    }
 }
 
 /// A machine's notes in one line.
@@ -116,6 +127,9 @@ pub(super) fn seat_words(
 ) -> Vec<Word> {
     let former_leader = picture.election.as_ref().and_then(|election| election.former_leader);
     let role = match seat.map(|seat| seat.role) {
+        Some(RaftRole::Leader) if !seat.is_some_and(Seat::has_majority) => {
+            text!(language => "page.seat.believes")
+        }
         Some(RaftRole::Leader) => text!(language => "page.raft-leader"),
         Some(RaftRole::Candidate) => text!(language => "page.raft-candidate"),
         Some(RaftRole::Follower) => text!(language => "page.raft-follower"),

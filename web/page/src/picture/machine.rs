@@ -35,6 +35,8 @@ pub(crate) struct Card {
     /// The node's state as the managers believe it.
     pub(crate) status: Option<NodeState>,
     pub(crate) is_unreachable: bool,
+    /// Those two come from a leader with a majority, and not from a manager that is cut off.
+    pub(crate) is_belief_shared: bool,
     /// It has left its swarm, and `docker node ls` still lists it.
     pub(crate) is_still_listed: bool,
     pub(crate) node: Option<NodeId>,
@@ -104,7 +106,11 @@ impl Standing {
             _ if machine.swarm == LocalNodeState::Locked => Self::Locked,
             (None, _) => Self::None,
             (_, None) if store.is_some() => Self::Removed,
-            (_, Some(Some(seat))) if seat.leader && machine.leads => Self::Leader,
+            (_, Some(Some(seat)))
+                if seat.leader && machine.leads && store.is_some_and(SwarmView::has_quorum) =>
+            {
+                Self::Leader
+            }
             (_, Some(Some(_))) | (Some(NodeRole::Manager), None) => Self::Manager,
             (_, Some(None)) | (Some(NodeRole::Worker), None) => Self::Worker,
         }
@@ -132,7 +138,7 @@ impl Card {
             number,
             name: machine.name.clone(),
             ip: machine.ip.clone(),
-            hue: u8::try_from(number % SIGNS + 1).unwrap_or(1),
+            hue: sign_of(machine.machine),
             standing: Standing::of(machine, store, node),
             swarm,
             powered: machine.powered,
@@ -146,6 +152,8 @@ impl Card {
             availability: node.map(|node| node.spec.availability),
             status: node.map(|node| node.status.state),
             is_unreachable: seat.is_some_and(|seat| seat.reachability == Reachability::Unreachable),
+            is_belief_shared: store
+                .is_some_and(|store| store.has_quorum() && store.leader.is_some()),
             is_still_listed: false,
             node: machine.node_id,
             units: Vec::new(),
@@ -209,6 +217,11 @@ impl Card {
         let both_move = self.powered && other.powered && !self.frozen && !other.frozen;
         both_move && (self.number == other.number || is_cabled)
     }
+}
+
+/// The number of a machine's shape and colour.
+pub(crate) fn sign_of(Machine(number): Machine) -> u8 {
+    u8::try_from(number % SIGNS + 1).unwrap_or(1)
 }
 
 /// Whether a store still has the node of a machine that is in no swarm.

@@ -17,7 +17,7 @@ mod volume;
 mod watched;
 
 pub(crate) use lanes::{Address, Lane, Scope};
-pub(crate) use machine::{Card, Port, Standing};
+pub(crate) use machine::{Card, Port, Standing, sign_of};
 pub(crate) use names::{shorten, squeeze};
 pub(crate) use shelves::{Shelf, ShelfKind};
 pub(crate) use unit::{Belief, Look, TaskFacts, Tier, Unit};

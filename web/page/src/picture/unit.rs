@@ -42,8 +42,6 @@ pub(crate) struct Unit {
     pub(crate) is_changing: bool,
     /// The step or the traffic is about it.
     pub(crate) is_subject: bool,
-    /// The traffic is about another service.
-    pub(crate) is_faded: bool,
     pub(crate) task: Option<TaskFacts>,
 }
 

@@ -1,4 +1,4 @@
-//! What a picture gets while a change is watched: the managers' seats, refusals, and the fading.
+//! What a picture gets while a change is watched: the managers' seats, refusals and the visitors.
 
 use super::{Hues, Picture};
 use lab::{Machine, RaftRole};
@@ -22,30 +22,24 @@ impl Picture {
             }
         }
         let seats = seats(&frame.view);
-        if picture.raft
-            || frame.is_review
-            || frame.election.is_some()
-            || !seats.iter().all(Seat::has_majority)
-        {
+        if picture.raft || frame.election.is_some() || !seats.iter().all(Seat::has_majority) {
             picture.seats = seats;
         }
         picture.election.clone_from(&frame.election);
         picture.refusals.clone_from(&frame.refusals);
         if let Some(traffic) = frame.traffic.as_ref().filter(|traffic| traffic.is_on) {
             picture.has_traffic = true;
-            picture.fade_all_but(&traffic.services);
+            for unit in picture.units_mut().filter(|unit| unit.task.is_some()) {
+                unit.is_subject |= traffic.services.contains(&unit.family);
+            }
         }
         picture
     }
 
-    /// Fades the tasks of other services, unless something is happening to them.
-    fn fade_all_but(&mut self, services: &[String]) {
-        for unit in self.units_mut().filter(|unit| unit.task.is_some()) {
-            let is_called = services.contains(&unit.family);
-            let has_news = unit.is_changing || unit.is_faulty();
-            unit.is_subject |= is_called;
-            unit.is_faded = !services.is_empty() && !is_called && !has_news;
-        }
+    /// Whether managers who have a majority are choosing a leader.
+    pub(crate) fn is_electing(&self) -> bool {
+        self.election.as_ref().is_some_and(|election| !election.is_decided)
+            && self.seats.iter().any(Seat::has_majority)
     }
 
     /// A manager's vote, if it belongs to the election that is shown.

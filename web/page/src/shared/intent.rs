@@ -31,6 +31,8 @@ pub(crate) enum Intent {
     UnfoldCourse(bool),
     /// "Continuar" below a finished step.
     TurnPage,
+    /// The player is to show what has happened.
+    Explain,
     /// Takes the last command back.
     Undo,
     Speed(Speed),
@@ -88,7 +90,10 @@ impl Intent {
     /// Whether it leads to [deferred code](crate::platform::deferred).
     pub(crate) const fn is_deferred(&self) -> bool {
         matches!(self, Self::Screen(screen) if screen.is_deferred())
-            || matches!(self, Self::ShowDraft(_) | Self::Certificate | Self::HandOut)
+            || matches!(
+                self,
+                Self::ShowDraft(_) | Self::Certificate | Self::HandOut | Self::Explain
+            )
     }
 
     /// This intent, once the name that a form has given is taken.

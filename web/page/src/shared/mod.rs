@@ -150,7 +150,6 @@ impl Tab {
 pub(crate) enum Mode {
     #[default]
     Map,
-    Raft,
     Table,
     Files,
     Browser,
@@ -164,8 +163,6 @@ pub(crate) enum Speed {
     Auto,
     /// Chosen, and it stays.
     Times(u32),
-    /// Slow enough to see each message of raft pass.
-    Messages,
 }
 
 /// Lists that hang from a button; at most one is open.

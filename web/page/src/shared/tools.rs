@@ -1,10 +1,10 @@
 //! The tools of the lab. A lesson shows those that it uses, and one menu holds them all.
 
 use super::Mode;
+use lesson::StepView;
 use lesson::format::markdown::Block;
 use lesson::format::open::Opened;
 use lesson::script::transcript::{Action, Verb};
-use lesson::{Show, StepView};
 use wire::LessonShown;
 
 /// Something that a beginner's first steps can do without.
@@ -49,9 +49,6 @@ impl Tools {
             it.view.is_exam || it.view.is_mystery || is_unguided
         });
         let Some(LessonShown { view, page, .. }) = lesson else { return };
-        if view.show.contains(&Show::Raft) {
-            self.show(Tool::View(Mode::Raft));
-        }
         for step in view.steps.iter().take(page + 1) {
             opened_in(step).for_each(|tool| self.show(tool));
             // The tools of an incident's solution would tell its cause.
@@ -106,7 +103,6 @@ mod tests {
         assert!(at("visita-guiada", 4).has(Tool::Faults));
         assert!(!at("de-um-para-tres-gerentes", 0).has(Tool::AddMachine));
         assert!(at("de-um-para-tres-gerentes", 9).has(Tool::AddMachine));
-        assert!(at("eleicao-do-lider", 0).has(Tool::View(Mode::Raft)));
         assert!(at("conexao-nao-segura", 9).has(Tool::View(Mode::Files)));
         let mut free = Tools::default();
         free.follow(None);

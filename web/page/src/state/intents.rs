@@ -41,6 +41,10 @@ impl State {
             Intent::Route(place) => vec![self.learning.take_route(place)],
             Intent::UnfoldCourse(is_open) => set(&mut self.learning.is_course_unfolded, is_open),
             Intent::TurnPage => self.turn_page(),
+            Intent::Explain => {
+                let prefers_request = self.map.request.is_some();
+                vec![Effect::Workbench(ToWorker::Explain { prefers_request })]
+            }
             Intent::Undo => self.go_back(ToWorker::Undo),
             Intent::Rehearse(stack) => vec![Effect::Rehearse(stack)],
             Intent::Trial(title) => add_notice(&mut shared.notices, Notice::Trial(title)),
@@ -144,10 +148,6 @@ impl State {
         let was_editing = std::mem::replace(&mut self.shared.mode, mode) == Mode::Files;
         self.shared.menu = None;
         self.shared.tools.show(Tool::View(mode));
-        // Slow motion belongs to raft's messages, which fly on the map.
-        if self.time.speed == Speed::Messages && mode != Mode::Map {
-            self.time.speed = Speed::Auto;
-        }
         let own = Path { machine: self.terminal.open.clone(), path: String::new() };
         let open = (mode == Mode::Files).then(|| self.editing.at.get_or_insert(own).clone());
         let changes = was_editing || open.is_some();
@@ -246,6 +246,7 @@ impl State {
         });
         self.terminal.leave_lab();
         self.map.clear();
+        self.map.playlist = None;
         self.learning.solved.clear();
         (self.learning.folded, self.editing.at) = (None, None);
         (self.time.paused, self.dropping) = (false, false);

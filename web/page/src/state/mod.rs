@@ -200,7 +200,7 @@ impl State {
             Action::Rehearse(action) => deferred::run(|| self.rehearsing.reduce(shared, action)),
             Action::Attend => set(&mut self.absence, timeline::Absence::default()),
             Action::Tick(_) | Action::Rested(_) if self.absence.stands() => Vec::new(),
-            Action::Tick(ms) => self.time.tick(shared, ms),
+            Action::Tick(ms) => self.time.tick(ms),
             Action::Rested(ms) => self.time.rested(ms),
             Action::Frame(frame) => self.take_frame(*frame),
             Action::Go(place) => vec![Effect::Go(place)],

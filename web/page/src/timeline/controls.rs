@@ -41,10 +41,6 @@ pub(crate) fn controls(
             <div class="seg speed" role="group" aria-label={text!(language => "page.speed")}>
                 { speed(Speed::Auto, text!(language => "page.speed-auto"),
                     text!(language => "page.speed-auto-label")) }
-                if state.speed == Speed::Messages {
-                    { speed(Speed::Messages, text!(language => "page.speed-slow"),
-                        text!(language => "page.speed-slow")) }
-                }
                 { speed(Speed::Times(1), "×1", "×1") }
                 { speed(Speed::Times(10), "×10", "×10") }
                 { speed(Speed::Times(100), "×100", "×100") }

@@ -9,7 +9,7 @@ pub(crate) use absence::Absence;
 pub(crate) use controls::controls;
 pub(crate) use pane::Timeline;
 
-use crate::shared::{Effect, Intent, Mode, Shared, Speed, and, set};
+use crate::shared::{Effect, Intent, Shared, Speed, and, set};
 use api::Timestamp;
 use lesson::Show;
 use wire::ToWorker;
@@ -74,10 +74,7 @@ impl State {
     /// Whether clock, speeds and timeline are shown. A clock that does not run as usual always is.
     pub(crate) fn is_shown(&self, Shared { frame, .. }: &Shared) -> bool {
         let needed = frame.shows().contains(&Show::Time);
-        self.paused
-            || frame.has_travelled()
-            || self.speed != Speed::Auto
-            || self.wanted.unwrap_or(needed)
+        self.paused || frame.past || self.speed != Speed::Auto || self.wanted.unwrap_or(needed)
     }
 
     /// A small screen shows the timeline only then, although a lesson may show the clock.
@@ -96,17 +93,13 @@ impl State {
     }
 
     /// Real milliseconds have gone by.
-    pub(crate) fn tick(&self, shared: &Shared, ms: u32) -> Vec<Effect> {
+    pub(crate) fn tick(&self, ms: u32) -> Vec<Effect> {
         if self.paused {
             return Vec::new();
         }
         let ms = ms.min(LONGEST_FRAME_MS);
         let times = match self.speed {
-            Speed::Messages if shared.mode == Mode::Map => {
-                return vec![Effect::Workbench(ToWorker::Follow(ms))];
-            }
             Speed::Auto => return vec![Effect::Workbench(ToWorker::Auto(ms))],
-            Speed::Messages => 1,
             Speed::Times(n) => n,
         };
         vec![Effect::Workbench(ToWorker::Advance(u64::from(ms) * 1000 * u64::from(times)))]

@@ -3,7 +3,7 @@
 use super::mounted::{count, mount_frame, read, read_all, see};
 use super::ordered::Lab;
 use super::traffic::{called, traffic};
-use lab::{Fault, RaftSays};
+use lab::Fault;
 use terminal::WorkbenchInput;
 use wasm_bindgen_test::wasm_bindgen_test;
 use wire::ToWorker;
@@ -20,7 +20,7 @@ async fn timers_run_out_a_vote_flies_and_the_star_moves_while_the_site_answers()
     lab.pass(5).await;
     mount_frame(&lab.frame).await;
     see(".vacant[data-office=manager1]").await;
-    assert_eq!([count(".timer"), count(".ballot"), count("[data-review]")], [2, 0, 0]);
+    assert_eq!([count(".timer"), count(".ballot")], [2, 0]);
 
     lab.until("a winner", is_decided).await;
     lab.pass(2).await;
@@ -30,21 +30,6 @@ async fn timers_run_out_a_vote_flies_and_the_star_moves_while_the_site_answers()
     read("[data-election]", &format!("Com 2 de 3 votos, o {winner}")).await;
     read(".flag", &format!("{winner} eleito")).await;
     assert_eq!([count(".timer"), count(".ballot"), traffic(&lab).latest.lost()], [0, 1, 0]);
-
-    let (inputs, mut captions, mut messages) = (lab.work.inputs.len(), Vec::new(), Vec::new());
-    lab.order(ToWorker::Review).await;
-    while lab.frame.past {
-        lab.order(ToWorker::Auto(400)).await;
-        captions.extend(lab.frame.election.clone().map(|election| election.caption));
-        messages.extend(lab.frame.flights.list.iter().map(|flight| flight.says));
-    }
-    captions.dedup();
-    for (caption, words) in captions.iter().zip(["sumiu", "se candidata", "vota no", "é o líder"])
-    {
-        assert!(caption.contains(words), "{captions:?}");
-    }
-    assert!(messages.contains(&RaftSays::AskVote) && messages.contains(&RaftSays::Vote(true)));
-    assert!(is_decided(&lab) && lab.frame.others.is_empty() && lab.work.inputs.len() == inputs);
 }
 
 #[wasm_bindgen_test]
@@ -56,12 +41,14 @@ async fn a_split_network_and_a_lost_quorum_show_who_lacks_a_majority() {
     mount_frame(&lab.frame).await;
     read("[data-machine=manager1] .minority", "1 de 3").await;
     assert_eq!([count(".minority"), count(".seat.leader"), count("[data-raft=quorum]")], [1; 3]);
+    // The cut-off leader's opinion of the other two is not drawn.
+    read_all("[data-machine=manager2] .c-err, [data-machine=manager3] .c-err", &[]).await;
 
     lab.output("worker1", "desligar manager2").await;
     lab.pass(45).await;
     mount_frame(&lab.frame).await;
     read("[data-raft=lost] [data-election]", "em vão").await;
-    read_all(".seat.leader, .ballot, [data-review]", &[]).await;
+    read_all(".seat.leader, .ballot", &[]).await;
     assert_eq!(count(".minority"), 2);
 }
 

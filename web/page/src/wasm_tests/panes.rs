@@ -51,10 +51,8 @@ async fn the_map_shows_what_runs_where_the_managers_believe_otherwise() {
     run("ligar manager2; cortar manager1").await;
     read("[data-raft]", "manager2, manager3 | manager1").await;
     read("[data-machine=manager1] .minority", "sem maioria").await;
-    press("[data-mode=raft]").await;
-    read("[data-raft-machine=manager1]", "Isolado").await;
-    press("[data-slow]").await;
-    see(".fly").await;
+    press("[data-explain]").await;
+    see(".player .is-leader").await;
 }
 
 #[wasm_bindgen_test]

@@ -85,7 +85,6 @@ async fn the_switch_is_one_act_and_a_link_gives_the_same_strip() {
 async fn a_drained_manager_stays_one_and_a_brief_trail_leads_from_its_task() {
     let mut lab = called("--replicas 5").await;
     lab.output("manager1", "docker service create --constraint node.role==worker redis").await;
-    // A service that came under traffic would not fade.
     lab.order(ToWorker::Traffic(Switch::of("worker1").unwrap())).await;
     lab.output("manager1", "docker node update --availability drain manager2").await;
     lab.pass(2).await;
@@ -95,7 +94,7 @@ async fn a_drained_manager_stays_one_and_a_brief_trail_leads_from_its_task() {
     mount_frame(&lab.frame).await;
     read("[data-machine=manager2]:has(.mgr) text", "gerente").await;
     see("[data-machine=manager2] [data-task-state=shutdown]").await;
-    assert_eq!([count(".heir"), count(".faded"), count(".loss")], [0, 1, 0]);
+    assert_eq!([count(".heir"), count(".loss")], [0, 0]);
 }
 
 #[wasm_bindgen_test]

@@ -1,6 +1,5 @@
-//! Follows the managers' elections: names each event, and plays the last election again.
+//! Follows the managers' elections: names the latest event for the map.
 
-use super::OpenLab;
 use super::watcher::Watcher;
 use api::Timestamp;
 use lab::{Lab, Machine, RaftRole, View};
@@ -11,10 +10,6 @@ use web_common::managers::{Seat, seats};
 
 /// An election that has a winner stays on the map for so long.
 const SHOWN_US: u64 = 120_000_000;
-/// A review begins so long before the win at most. The longest timer runs 20 s.
-const REVIEWED_US: u64 = 21_000_000;
-/// A review also shows this moment before the first event.
-const LEAD_US: u64 = 400_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Event {
@@ -59,7 +54,6 @@ impl Event {
 
 #[derive(Clone, Debug)]
 struct Election {
-    since: Timestamp,
     won_at: Option<Timestamp>,
     former_leader: Option<Machine>,
     latest: Event,
@@ -158,17 +152,15 @@ impl Chronicle {
             | Event::MajorityLost(_)
             | Event::MajorityBack => {}
         }
-        let (since, former_leader) = match self.election.take().filter(|own| own.won_at.is_none()) {
-            Some(open) => (open.since, open.former_leader),
-            None => (lab.now(), leader(&before)),
-        };
+        let open = self.election.take().filter(|own| own.won_at.is_none());
+        let former_leader = open.map_or_else(|| leader(&before), |open| open.former_leader);
         let won_at = matches!(event, Event::Wins { .. }).then(|| lab.now());
-        self.election = Some(Election { since, won_at, former_leader, latest: event });
+        self.election = Some(Election { won_at, former_leader, latest: event });
         Some(event)
     }
 
     pub(super) fn shown(&self, lab: &Lab) -> Option<wire::Election> {
-        let Election { won_at, former_leader, latest, .. } = self.election.clone()?;
+        let Election { won_at, former_leader, latest } = self.election.clone()?;
         let is_over = match won_at {
             Some(at) => lab.now().since_us(at) > SHOWN_US,
             // The cable was back in time, or the candidate has found a leader to follow.
@@ -239,32 +231,5 @@ impl Watcher {
             | Event::MajorityBack => return,
         };
         self.mark_on_strip(workbench.now(), EventKind::Swarm, label);
-    }
-}
-
-impl OpenLab {
-    /// Goes back to the beginning of the last election.
-    pub(crate) fn begin_review(&mut self) {
-        let Some(Election { since, won_at: Some(won_at), .. }) = self.annals().chronicle.election
-        else {
-            return;
-        };
-        self.travel(since.max(won_at.before_us(REVIEWED_US)).before_us(LEAD_US));
-        self.past.review_until = Some(won_at);
-    }
-
-    /// Lets a picture's time pass in a review, with every message of Raft in flight.
-    pub(super) fn review_on(&mut self, ms: u32) {
-        self.follow(u64::from(ms));
-        if self.past.review_until.is_some_and(|until| self.workbench().now() > until) {
-            self.end_review();
-        }
-    }
-
-    pub(super) fn end_review(&mut self) {
-        if self.past.review_until.take().is_some() {
-            self.screen.shows_flights = false;
-            self.travel(Timestamp(u64::MAX));
-        }
     }
 }

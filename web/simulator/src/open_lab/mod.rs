@@ -122,15 +122,10 @@ impl OpenLab {
         &mut self.watcher_mut().fleeting
     }
 
-    /// Ends a shown solution or a review, if the order means that the learner takes over.
+    /// Ends a shown solution, if the order means that the learner takes over.
     pub(crate) fn give_way_to(&mut self, order: &ToWorker) {
         if show::takes_over(order) && self.show.take().is_some() {
             self.fleeting().is_lesson_shown = false;
-        }
-        let only_looks =
-            matches!(order, ToWorker::Input(WorkbenchInput::Resize { .. }) | ToWorker::Why(_));
-        if !order.is_routine() && !only_looks {
-            self.end_review();
         }
     }
 

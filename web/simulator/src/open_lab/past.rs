@@ -14,8 +14,6 @@ pub(super) struct Past {
     pub(super) undone: Option<Undone>,
     /// Terminals that changed their size while the past was shown. A size belongs to the present.
     pub(super) sizes: Vec<UserInput>,
-    /// An election is being seen again, up to this instant.
-    pub(super) review_until: Option<Timestamp>,
 }
 
 /// A branch's name: its first command that the other branch, given by its marks, does not have.

@@ -8,9 +8,7 @@ use lesson::explanations::waiting::end_of_sleep;
 use support::Rc;
 use terminal::TerminalView;
 use wire::rehearsing::DeployedStack;
-use wire::{
-    Because, Customer, Flights, Frame, FromWorker, LessonShown, Mark, Path, Picked, Survey,
-};
+use wire::{Because, Customer, Frame, FromWorker, LessonShown, Mark, Path, Picked, Survey};
 
 /// Decisions shown under "why".
 const WHY: usize = 40;
@@ -27,8 +25,6 @@ pub(crate) struct Screen {
     pub(crate) open: Option<Path>,
     /// The customer whom the next frame shows.
     pub(super) customer: Option<Customer>,
-    /// Whether the messages of raft are being followed.
-    pub(super) shows_flights: bool,
 }
 
 impl Screen {
@@ -83,10 +79,7 @@ impl OpenLab {
             Some(_) if Rc::ptr_eq(&view, &old.view) && !old.why.is_empty() => old.why.clone(),
             Some(picked) => Rc::new(self.decisions(picked)),
         };
-        let flights = match self.screen.shows_flights {
-            true => Flights { now: self.workbench().now(), list: self.workbench().lab().flights() },
-            false => Flights::default(),
-        };
+        let can_explain = self.can_explain(lesson.as_deref(), &requests);
         let present = self.history.present();
         let marks = &present.map_or(annals, |branch| branch.memory()).marks;
         let names = view.machines.iter().map(|machine| &machine.name);
@@ -109,9 +102,8 @@ impl OpenLab {
             end: present.map_or(self.workbench().now(), |branch| branch.workbench().now()),
             awaited: fleeting.skip.max(end_of_sleep(self.workbench())).unwrap_or_default(),
             past: present.is_some(),
-            is_review: present.is_some() && self.past.review_until.is_some(),
             others: self.left_branches(marks),
-            flights: if *old.flights == flights { old.flights.clone() } else { Rc::new(flights) },
+            can_explain,
             playing,
             log: self
                 .screen
@@ -171,7 +163,7 @@ impl OpenLab {
             && (&frame.hang, &frame.undone) == (&old.hang, &old.undone)
             && (frame.past, frame.playing) == (old.past, old.playing)
             && Rc::ptr_eq(&frame.others, &old.others)
-            && Rc::ptr_eq(&frame.flights, &old.flights)
+            && frame.can_explain == old.can_explain
             && !is_new_second;
         let fleeting = self.fleeting();
         fleeting.shown_revision = Some(frame.view.revision);

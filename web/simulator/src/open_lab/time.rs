@@ -6,8 +6,6 @@ use api::Timestamp;
 
 /// Real milliseconds that one picture may spend on simulating; time then falls behind.
 const BUDGET_MS: f64 = 10.0;
-/// Real milliseconds in which a message of raft goes from one manager to another when followed.
-const FLIGHT_MS: u64 = 1200;
 /// The next event is looked for among so many.
 const LOOK_AHEAD: u32 = 5000;
 
@@ -20,9 +18,6 @@ impl OpenLab {
 
     /// Real milliseconds go by at the speed "auto".
     pub(crate) fn pass_automatically(&mut self, ms: u32) {
-        if self.past.review_until.is_some() {
-            return self.review_on(ms);
-        }
         let (watcher, playthrough) = self.history.witness_mut();
         if let Some(us) = watcher.auto(playthrough.workbench(), ms) {
             self.tick(us);
@@ -35,7 +30,6 @@ impl OpenLab {
 
     fn tick(&mut self, us: u64) {
         let now = self.workbench().now();
-        self.screen.shows_flights = false;
         let skip = &mut self.fleeting().skip;
         skip.take_if(|to| *to <= now);
         let us = skip.map_or(us, |to| to.since_us(now));
@@ -67,22 +61,6 @@ impl OpenLab {
     /// come to the same lab.
     pub(super) fn finish_instant(&mut self) {
         self.history.wait(0);
-    }
-
-    /// Lets time pass until a message of raft is sent, then slowly enough to see it fly.
-    pub(crate) fn follow(&mut self, ms: u64) {
-        self.screen.shows_flights = true;
-        self.watcher_mut().pace.lingers = false;
-        let now = self.workbench().now();
-        if let Some(next) = self.workbench().lab().flights().first() {
-            let whole = next.due.since_us(next.sent);
-            return self.advance((whole * ms / FLIGHT_MS).clamp(1, next.due.since_us(now).max(1)));
-        }
-        let until = now.after_us(ms * 1000);
-        while self.workbench().now() < until && self.workbench().lab().flights().is_empty() {
-            let next = self.workbench().next_event().map_or(until, |at| at.min(until));
-            self.advance(next.since_us(self.workbench().now()));
-        }
     }
 
     /// Goes to the next event that changes something one can see.

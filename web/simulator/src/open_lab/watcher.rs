@@ -125,7 +125,7 @@ impl Observer for Watcher {
             &self.annals.chronicle,
             &self.annals.undiscovered,
         );
-        self.annals.narrator.follow_steps(playthrough.player(), workbench.now());
+        self.annals.narrator.follow_steps(playthrough.player(), workbench.lab());
         self.note_file_errors(workbench, &happened.commands);
         self.fleeting.diagnoses.see_commands(&happened.commands, workbench.now());
         self.see_lines(playthrough, happened);

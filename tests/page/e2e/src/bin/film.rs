@@ -21,6 +21,7 @@ fn main() -> Result<()> {
         write(name, &first_screen(language)?)?;
     }
     request()?;
+    vote()?;
     two_tries()
 }
 
@@ -75,6 +76,19 @@ fn request() -> Result<()> {
         sleep(Duration::from_millis(2200));
     }
     write("request.png", &journey.saved_slide("png")?)
+}
+
+/// The player's frame of a vote.
+fn vote() -> Result<()> {
+    let journey = projected()?;
+    run(&journey, "cortar manager1; sleep 45")?;
+    journey.click("[data-explain]")?;
+    for scene in 0..3 {
+        journey.see(&format!("[data-scene='{scene}']"))?;
+        journey.keys(&RIGHT.to_string())?;
+    }
+    journey.see("[data-scene='3']")?;
+    write("player.png", &journey.picture()?)
 }
 
 /// A visitor powers off a machine, watches the repair, and runs the first command.

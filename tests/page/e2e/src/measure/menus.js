@@ -29,6 +29,21 @@ async function findInPopup() {
   popup.scrollTop = 0;
 }
 
+/** A scene is read at a glance, so nothing in it may scroll or overlap. */
+async function findInPlayer() {
+  await findInPopup();
+  const player = one(".player");
+  if (player.scrollHeight > player.clientHeight + SLACK) report("Unreachable", "the scene scrolls");
+  const parts = all("#player-sentence, .talk span, .actors > li, .stepper", player).filter(isVisible);
+  for (const [place, part] of parts.entries()) {
+    const own = box(part);
+    const overlaps = (other) => other.left < own.right - SLACK && own.left < other.right - SLACK
+      && other.top < own.bottom - SLACK && own.top < other.bottom - SLACK;
+    const isCut = !holds(box(player), own) || part.scrollHeight > part.clientHeight + SLACK;
+    if (isCut || parts.slice(place + 1).map(box).some(overlaps)) report("Unreachable", named(part));
+  }
+}
+
 /** A new menu must join the list in menus.rs. */
 async function findUnlisted(listed) {
   for (const button of all(".hang > button")) {

@@ -50,6 +50,20 @@ const LISTED_BUTTONS: &str = "[data-menu=help], [data-menu=more], [data-menu=sha
 const OWN_LESSON: &str = "---\nid: x\ntitle: X\nseed: 1\ncluster: 1 manager as node\n---\n\
     ## Um\nRode `pwd`.\n```check\nstep um\nran \"pwd\"\n```\n```solution\nroot@node1 $ pwd\n```\n";
 
+/// The lines that give the player something to show, one after the other.
+const EXPLAINED: [(&str, &str); 7] = [
+    ("create", "docker service create -d --name web --replicas 6 -p 80:80 nginx:1.25; sleep 20"),
+    ("request", "curl -s worker2 >/dev/null"),
+    ("update", "docker service update -d --image nginx:1.26 web; sleep 60"),
+    ("drain", "docker node update --availability drain WORKER; sleep 20"),
+    ("healing", "desligar WORKER; sleep 40"),
+    ("election", "cortar manager1; sleep 45"),
+    ("quorum", "desligar manager2; sleep 30; religar manager1; sleep 150"),
+];
+
+const BUSY_WORKER: &str =
+    "$(docker service ps -f desired-state=running web | grep -o 'worker.' | head -n 1)";
+
 /// The findings at both sizes. Each menu's picture goes to `target/shots`.
 pub fn menus() -> Result<Vec<Finding>> {
     let mut findings = Vec::new();
@@ -61,6 +75,35 @@ pub fn menus() -> Result<Vec<Finding>> {
         journey.drop_file("x.md", OWN_LESSON.as_bytes())?;
         journey.see("[data-step-state=current]")?;
         findings.extend(look_at_all(&journey, &IN_OWN_LESSON, window)?);
+        findings.extend(look_at_player(&journey, window)?);
+    }
+    Ok(findings)
+}
+
+/// Every scene of each kind of explanation, reached by keyboard.
+fn look_at_player(journey: &Journey, window: Window) -> Result<Vec<Finding>> {
+    journey.goto("?cluster=3 managers, 4 workers")?;
+    journey.see("[data-simulator=here]:has(.loading.off) #prompt")?;
+    let mut findings = Vec::new();
+    for (topic, line) in EXPLAINED {
+        journey.viewport(LAPTOP.width, LAPTOP.height)?;
+        let line = line.replace("WORKER", BUSY_WORKER);
+        journey.type_into("#prompt", &format!("{line}; echo {topic}$((6 * 7)){ENTER}"))?;
+        journey.wait_for_text("[role=log]", &format!("{topic}42"))?;
+        journey.click("[data-explain]")?;
+        for scene in 0.. {
+            journey.see(&format!(".player [data-scene='{scene}']"))?;
+            let place = format!("player-{topic}-{scene}-{}", window.width);
+            journey.screenshot(&place, window.width, window.height)?;
+            journey.viewport(window.width, window.height)?;
+            let found = run(journey, "findInPlayer()")?;
+            findings.extend(found.into_iter().map(|it| Finding { place: place.clone(), ..it }));
+            if journey.has(".player [data-go=on][aria-disabled]")? {
+                break;
+            }
+            journey.keys(&ENTER.to_string())?;
+        }
+        journey.keys(&ESCAPE.to_string())?;
     }
     Ok(findings)
 }

@@ -2,7 +2,7 @@
 
 pub(super) mod changes;
 mod demo;
-pub(super) mod raft_line;
+mod raft_line;
 pub(super) mod request;
 pub(super) mod strip;
 

@@ -1,11 +1,9 @@
 //! Raft in the bar: the quorum, and the caption of an election's latest event.
 
-use crate::map::Action;
 use crate::map::pane::Props;
 use crate::picture::Picture;
-use crate::shared::{Mode, Speed};
-use crate::widgets::{coloured, icon, send};
-use lab::{Flight, RaftSays, SwarmView, View};
+use crate::widgets::coloured;
+use lab::{SwarmView, View};
 use locale::{Language, say, text};
 use web_common::managers::{manager_groups, managers_up};
 use yew::prelude::*;
@@ -23,11 +21,7 @@ pub(super) fn of(props: &Props) -> Option<RaftLine> {
         (props.language, props.view.swarm.as_ref()?, &props.picture.election);
     let view = main_view(&props.view, &props.picture);
     let up = managers_up(&view);
-    let is_asked = props.picture.raft
-        || props.is_review
-        || props.speed == Speed::Messages
-        || props.mode == Mode::Raft;
-    if up >= swarm.members && swarm.leader.is_some() && election.is_none() && !is_asked {
+    if up >= swarm.members && swarm.leader.is_some() && election.is_none() && !props.picture.raft {
         return None;
     }
     Some(RaftLine {
@@ -54,32 +48,12 @@ pub(super) fn view(props: &Props) -> Option<Html> {
             data-term={term.to_string()}>
             <span class="pair">{ coloured(class, sign, 12) }{ quorum }</span>
             <b data-election={props.picture.election.as_ref().map(|_| "")}>{ caption }</b>
-            { review_button(props) }
         </div>
     })
 }
 
-pub(in crate::map) fn review_button(props: &Props) -> Html {
-    html! {
-        if props.is_review {
-            <button type="button" class="btn s p"
-                onclick={send(&props.dispatch, Action::EndReview)}>
-                { text!(props.language => "page.way.now") }</button>
-        } else if props.picture.election.as_ref().is_some_and(|election| election.is_decided) {
-            <button type="button" class="btn s" data-review=""
-                onclick={send(&props.dispatch, Action::Review)}>
-                { icon("play", 10) }{ text!(props.language => "page.review-election") }</button>
-        }
-    }
-}
-
 fn caption(props: &Props, swarm: &SwarmView, up: u32) -> String {
     let language = props.language;
-    if let Some(flight) = props.flights.list.first().filter(|_| props.speed == Speed::Messages) {
-        let [from, to] = [flight.from, flight.to]
-            .map(|own| props.picture.card(own).map_or("", |card| &card.name));
-        return format!("{from} → {to}: {}", says(language, flight));
-    }
     if let Some(election) = &props.picture.election {
         return election.caption.clone();
     }
@@ -104,22 +78,4 @@ fn quorum(language: Language, view: &View, swarm: &SwarmView) -> String {
     };
     let sides = groups.iter().map(side).collect::<Vec<_>>().join(" | ");
     say!(language => "page.quorum-split", sides, up, all, needed)
-}
-
-/// A message in words.
-fn says(language: Language, flight: &Flight) -> String {
-    let term = flight.term.to_string();
-    match flight.says {
-        RaftSays::Append(0) => text!(language => "page.says-commit").to_owned(),
-        RaftSays::Append(n) => say!(language => "page.says-append", count = n),
-        RaftSays::Appended => text!(language => "page.says-appended").to_owned(),
-        RaftSays::Gap => text!(language => "page.says-gap").to_owned(),
-        RaftSays::Heartbeat => text!(language => "page.says-heartbeat").to_owned(),
-        RaftSays::Heard => text!(language => "page.says-heard").to_owned(),
-        RaftSays::AskVote => say!(language => "page.says-ask", term),
-        RaftSays::Vote(true) => say!(language => "page.says-vote", term),
-        RaftSays::Vote(false) => say!(language => "page.says-no-vote", term),
-        RaftSays::Snapshot => text!(language => "page.says-snapshot").to_owned(),
-        RaftSays::Campaign => text!(language => "page.says-campaign").to_owned(),
-    }
 }

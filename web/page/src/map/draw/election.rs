@@ -1,10 +1,8 @@
-//! Raft between the managers' cards: the votes, the messages, and the leader's star.
+//! Raft between the managers' cards: the votes and the leader's star.
 
-use crate::map::layout::{Area, Kind, Layout, Point, width_of};
-use crate::map::pane::Props;
-use crate::map::shapes::{circle, group, path, rect, starred, text};
-use lab::{Flight, Machine, RaftRole, RaftSays};
-use locale::text;
+use crate::map::layout::{Area, Kind, Layout, Point};
+use crate::map::shapes::{path, starred};
+use lab::{Machine, RaftRole};
 use web_common::managers::Seat;
 use yew::prelude::*;
 
@@ -32,21 +30,13 @@ impl Arc {
         let Self { from, control, to } = self;
         format!("M{} {}Q{} {} {} {}", from.x, from.y, control.x, control.y, to.x, to.y)
     }
-
-    fn at(&self, percent: u32) -> Point {
-        let (Self { from, control, to }, rest) = (self, 100 - percent);
-        let mix = |a: u32, b: u32, c: u32| {
-            (rest * rest * a + 2 * rest * percent * b + percent * percent * c) / 10_000
-        };
-        Point { x: mix(from.x, control.x, to.x), y: mix(from.y, control.y, to.y) }
-    }
 }
 
 /// What passes between the cards, and the star.
-pub(super) fn ballots(props: &Props, layout: &Layout<'_>) -> Html {
+pub(super) fn ballots(layout: &Layout<'_>) -> Html {
     let seats = &layout.scene.picture.seats;
     let mut arrows = Vec::new();
-    for seat in seats.iter().filter(|_| props.flights.list.is_empty()) {
+    for seat in seats {
         let asks = |own: &&Seat| {
             own.role == RaftRole::Candidate && own.term > seat.term && own.has_majority()
         };
@@ -63,7 +53,6 @@ pub(super) fn ballots(props: &Props, layout: &Layout<'_>) -> Html {
     html! {
         <g class="raft-layer" aria-hidden="true">
             <g>{ for arrows }</g>
-            <g>{ for props.flights.list.iter().filter_map(|own| flight(props, layout, own)) }</g>
             { star(layout) }
         </g>
     }
@@ -79,37 +68,11 @@ fn arrow(class: &'static str, arc: &Arc) -> Html {
     }
 }
 
-/// A word on a slip of paper.
-fn slip(Point { x, y }: Point, words: &str) -> Html {
-    let w = width_of(words) + 14;
-    let area = Area { x: x.saturating_sub(w / 2), y: y.saturating_sub(8), w, h: 16 };
-    group("slip", vec![rect("", area, 3), text("b mid", area.middle(), area.y + 12, words)])
-}
-
-/// A message in slow motion, as far as it has come.
-fn flight(props: &Props, layout: &Layout<'_>, flight: &Flight) -> Option<Html> {
-    let (language, arc) = (props.language, Arc::between(layout, flight.from, flight.to)?);
-    let percent =
-        props.flights.now.since_us(flight.sent) * 100 / flight.due.since_us(flight.sent).max(1);
-    let at = arc.at(u32::try_from(percent.min(100)).ok()?);
-    let message = match flight.says {
-        RaftSays::AskVote => slip(at, text!(language => "page.seat.asks")),
-        RaftSays::Vote(true) => slip(at, text!(language => "page.vote")),
-        RaftSays::Vote(false) => slip(at, text!(language => "page.seat.denies")),
-        RaftSays::Heartbeat | RaftSays::Heard => circle("beat", at.x, at.y, 4),
-        RaftSays::Append(_)
-        | RaftSays::Appended
-        | RaftSays::Gap
-        | RaftSays::Snapshot
-        | RaftSays::Campaign => circle("", at.x, at.y, 6),
-    };
-    Some(group("fly", vec![path("", arc.path()), message]))
-}
-
 /// One element for all cards, so that it glides. While nobody leads, it is hollow and stays behind.
 fn star(layout: &Layout<'_>) -> Option<Html> {
     let picture = layout.scene.picture;
-    let leaders = picture.seats.iter().filter(|seat| seat.role == RaftRole::Leader);
+    let leaders =
+        picture.seats.iter().filter(|seat| seat.role == RaftRole::Leader && seat.has_majority());
     let leader = leaders.max_by_key(|seat| seat.term).map(|seat| seat.machine);
     let card = picture.card(leader.or_else(|| picture.election.as_ref()?.former_leader)?)?;
     let seat = layout.card(card).tiles.iter().find(|tile| matches!(tile.kind, Kind::Seat(_)))?;

@@ -122,7 +122,7 @@ impl Drawing<'_> {
                 { self.successions() }
                 { self.fan() }
                 { self.flow() }
-                { election::ballots(props, layout) }
+                { election::ballots(layout) }
                 { self.packet().unwrap_or_default() }
                 if let Some(Cutting::Drawing(cut)) = props.cut { { pointer::cut_line(cut) } }
             </>

@@ -60,14 +60,12 @@ impl Drawing<'_> {
         let (body, outline) = look.map_or(("tk sta", ""), shape);
         let outline =
             if first.belief.is_some() && first.look.serves() { QUESTION } else { outline };
-        let is_dim = tile.steps.is_empty() && units.iter().all(|unit| self.is_dim(card, unit));
         let class = [
             "hit",
             service_class(if is_one_family(units) { first.hue } else { 0 }),
             if look.is_some_and(Look::serves) { "filled" } else { "" },
             if first.belief.is_some() { "doubted" } else { "" },
             if first.is_coming() { "grows" } else { "" },
-            if is_dim { "faded" } else { "" },
         ];
         let only = (units.len() == 1).then_some(first);
         let task = only.and_then(|only| only.task.as_ref());
@@ -103,14 +101,11 @@ impl Drawing<'_> {
         [&unit.name, version, &whole_state(self.props.language, unit), error].join(" ")
     }
 
-    fn is_dim(&self, card: Option<&Card>, unit: &Unit) -> bool {
-        let scene = &self.layout.scene;
-        let is_lit = scene.choice.and_then(|choice| choice.lights(scene.picture, card, unit));
-        !is_lit.unwrap_or(!unit.is_faded)
-    }
-
     fn is_marked(&self, card: Option<&Card>, unit: &Unit) -> bool {
         matches!(self.props.pointed, Some(Picked::Task(id)) if unit.task_id() == Some(id))
-            || self.props.choice.as_ref().is_some_and(|choice| choice.holds(card, unit))
+            || self.props.choice.as_ref().is_some_and(|choice| {
+                choice.holds(card, unit)
+                    || choice.lights(self.layout.scene.picture, card, unit) == Some(true)
+            })
     }
 }

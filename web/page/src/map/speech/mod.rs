@@ -62,9 +62,6 @@ impl State {
         if frame.customer.is_some() {
             sentences.extend(self.request.as_ref().map(super::Shown::spoken));
         }
-        if frame.is_review && frame.election != before.election {
-            sentences.extend(frame.election.as_ref().map(|election| election.caption.clone()));
-        }
         if let Some(speech) = &mut self.speech {
             speech.requests.follow(frame, before, self.request.as_ref(), &mut sentences);
             // One look a second costs little, and gathers what happens together.

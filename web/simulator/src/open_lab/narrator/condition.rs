@@ -84,7 +84,7 @@ fn is_serving(view: &View, service: &str) -> bool {
     serving(view).any(|task| task.service_annotations.name == service)
 }
 
-fn present_task<'a>(store: &'a SwarmView, task: &Task) -> Option<&'a Task> {
+pub(super) fn present_task<'a>(store: &'a SwarmView, task: &Task) -> Option<&'a Task> {
     let place = store.tasks.binary_search_by_key(&task.id, |own| own.id).ok()?;
     Some(&store.tasks[place])
 }

@@ -9,13 +9,17 @@
 //! | `condition` | whether a change still describes the swarm |
 //! | `pending` | the reason for which a task is Pending now |
 //! | `wording` | a change as a sentence |
+//! | `episodes` | the lab's states during the latest changes and elections |
+//! | `scenes` | an episode or a request as scenes for the player |
 //!
 //! It reads the committed store and not the leader's decisions, because a leader that has lost its
 //! majority goes on deciding things that never happen.
 
 pub(crate) mod condition;
+mod episodes;
 pub(crate) mod journal;
 mod pending;
+mod scenes;
 mod store;
 mod tasks;
 mod volumes;
@@ -25,8 +29,9 @@ use super::OpenLab;
 use super::election::{Chronicle, leader};
 use super::volumes::Undiscovered;
 use api::{ServiceId, Timestamp};
+use episodes::Episodes;
 use journal::{Change, Event, Journal};
-use lab::{Lab, Machine, Note, SwarmView, TraceEvent};
+use lab::{Lab, Machine, Note, RequestId, SwarmView, TraceEvent};
 use lesson::Player;
 use support::Rc;
 use web_common::managers::Seat;
@@ -38,6 +43,7 @@ const MAX_LISTED: usize = 8;
 #[derive(Clone, Default)]
 pub(super) struct Narrator {
     journal: Journal,
+    episodes: Episodes,
     store: Option<Rc<SwarmView>>,
     /// The next line of the lab's trace. It is absent until the lab's setup has been passed over.
     position: Option<u64>,
@@ -58,12 +64,16 @@ struct Step {
     start: Timestamp,
     /// Whether it hid causes when it was last the current one.
     hides_causes: bool,
+    /// The last request before it began.
+    last_request: Option<RequestId>,
 }
 
 impl Narrator {
-    pub(super) fn follow_steps(&mut self, player: &Player, now: Timestamp) {
+    pub(super) fn follow_steps(&mut self, player: &Player, lab: &Lab) {
         let hides_causes = player.hides_causes();
-        self.steps.resize(player.current() + 1, Step { start: now, hides_causes });
+        let last_request = lab.watched_requests().next_back().map(|request| request.id);
+        self.steps
+            .resize(player.current() + 1, Step { start: lab.now(), hides_causes, last_request });
         self.steps[player.current()].hides_causes = hides_causes;
     }
 
@@ -83,6 +93,7 @@ impl Narrator {
             Some(position) => self.look_for_departures(lab, position),
             None => self.journal = Journal::default(),
         }
+        self.episodes.look(lab, &self.journal, chronicle.stamp);
     }
 
     fn look_at_store(&mut self, lab: &Lab, undiscovered: &Undiscovered) {

@@ -22,11 +22,11 @@ pub(super) fn is_wanted(task: &Task) -> bool {
     task.desired_state <= TaskState::Complete
 }
 
-fn is_placed(task: &Task) -> bool {
+pub(super) fn is_placed(task: &Task) -> bool {
     task.status.state >= TaskState::Assigned && task.node_id.is_some()
 }
 
-fn is_refused(task: &Task) -> bool {
+pub(super) fn is_refused(task: &Task) -> bool {
     task.status.state == TaskState::Pending && !task.status.err.is_empty()
 }
 

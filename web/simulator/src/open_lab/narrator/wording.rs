@@ -38,7 +38,7 @@ pub(super) fn sentence(change: &Change, lab: &Lab, hides_causes: bool) -> Option
     })
 }
 
-fn shortened(error: &str) -> String {
+pub(super) fn shortened(error: &str) -> String {
     match error.char_indices().nth(MAX_ERROR_CHARS) {
         Some((end, _)) => format!("{}…", error.get(..end).unwrap_or_default()),
         None => error.to_owned(),
@@ -65,12 +65,12 @@ pub(super) fn about(text: Text, names: &[String], detail: &dyn std::fmt::Display
     text.fill(Language::reader(), &[("count", &count), ("names", &names), ("detail", detail)])
 }
 
-fn task_name(task: &Task) -> String {
+pub(super) fn task_name(task: &Task) -> String {
     let service = &task.service_annotations.name;
     if task.slot == 0 { service.clone() } else { format!("{service}.{}", task.slot) }
 }
 
-fn event(change: &Change, lab: &Lab) -> String {
+pub(super) fn event(change: &Change, lab: &Lab) -> String {
     let text = match change.event {
         Event::Managers { members, quorum } => {
             return say!(
@@ -156,7 +156,7 @@ fn update(change: &Change) -> String {
     about(text!("story.change.update"), names, &"")
 }
 
-fn image_of(spec: &TaskSpec) -> &str {
+pub(super) fn image_of(spec: &TaskSpec) -> &str {
     spec.container.image.split('@').next().unwrap_or_default()
 }
 

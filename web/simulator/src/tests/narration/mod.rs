@@ -2,6 +2,8 @@
 
 mod histories;
 mod present;
+mod scene_claims;
+mod scenes;
 mod volumes;
 
 pub(super) use histories::check_present;

@@ -1,4 +1,4 @@
-//! Draws a strip: a sign for each answer, a cross for each loss, and a flag for each event.
+//! Draws a strip: a sign for each answer, a cross for each loss, and a flag for the latest event.
 
 use super::cells::{self, Cell};
 use super::{Row, is_from};
@@ -13,12 +13,10 @@ use yew::prelude::*;
 
 /// The distance from one mark to the next.
 const PITCH: u32 = 8;
-/// The marks stand below the flags' words.
+/// The marks stand below the flag's words.
 const TOP: u32 = 14;
 const BAND: u32 = 18;
 pub(super) const HEIGHT: u32 = TOP + BAND;
-/// Words that are cut to less than this width say nothing.
-const LEAST_WORDS: u32 = 104;
 
 impl Row<'_> {
     pub(super) fn marks(&self) -> Html {
@@ -30,7 +28,7 @@ impl Row<'_> {
         }
         let signs = self.images.iter().map(|image| self.signs(image, &placed));
         let others = placed.iter().filter_map(|(cell, area)| self.loss_or_fold(cell, *area));
-        signs.chain(others).chain(self.flags(&placed, x)).collect()
+        signs.chain(others).chain(self.flag(&placed, x)).collect()
     }
 
     /// All answers of one version are one path, which is cheap to draw again.
@@ -40,48 +38,41 @@ impl Row<'_> {
         path(version.class(), own.map(|(_, at)| version.outline(at.middle(), at.waist())).collect())
     }
 
+    /// A fold shows only whether it has a loss. The counts stand above the strip.
     fn loss_or_fold(&self, cell: Cell<'_>, area: Area) -> Option<Html> {
         let (x, y) = (area.middle(), area.waist());
-        let fold = (cell.len() > 1).then(|| text("mid", x, y + 4, &format!("+{}", cell.len())));
-        let Some(lost) = cell.iter().find(|visit| visit.is_lost()) else { return fold };
+        let Some(lost) = cell.iter().find(|visit| visit.is_lost()) else {
+            return (cell.len() > 1).then(|| text("mid", x, y + 1, "…"));
+        };
+        let crosses = if cell.len() > 1 { vec![x - PITCH, x, x + PITCH] } else { vec![x] };
+        let cross = |x| format!("M{x} {y}m-3-4l6 8m0-8l-6 8");
         Some(html! {
             <g class="loss hit"
                 onclick={send(&self.props.dispatch, Action::Customer(self.of, lost.at))}>
                 { rect("", area, 0) }
-                { fold.unwrap_or_else(|| path("", format!("M{x} {y}m-3-4l6 8m0-8l-6 8"))) }
+                { path("", crosses.into_iter().map(cross).collect()) }
             </g>
         })
     }
 
-    /// Each flag's words reach to the next flag. `end` is the place behind the last customer.
-    fn flags(&self, placed: &[(Cell<'_>, Area)], end: u32) -> Vec<Html> {
-        let (mut flags, mut limit) = (Vec::new(), self.width);
-        for Event { at, kind, label } in self.strip.events.iter().rev() {
-            let next = placed.iter().find(|(cell, _)| cell.last().is_some_and(|own| own.at >= *at));
-            let x = next.map_or(end, |(_, area)| area.x);
-            let class = match kind {
-                EventKind::Command => "flag",
-                EventKind::Fault => "flag c-err",
-                EventKind::Swarm => "flag c-3",
-            };
-            // A flag near the right edge has its words on the left.
-            let words = label.trim_start_matches("docker ");
-            let left = if flags.is_empty() {
-                x.min(limit.saturating_sub(width_of(words).min(140)))
-            } else {
-                x
-            };
-            let room = limit.saturating_sub(left + 4);
-            flags.push(html! {
-                <g {class}><title>{ label }</title>
-                    { path("", format!("M{x} {}V{}", if left < x { TOP } else { 2 }, TOP + BAND)) }
-                    if room >= width_of(words).min(LEAST_WORDS) {
-                        { text("mn", left + 3, 11, &squeeze(words, letters_in(room))) }
-                    }
-                </g>
-            });
-            limit = limit.min(left);
-        }
-        flags
+    /// `end` is the place behind the last customer.
+    fn flag(&self, placed: &[(Cell<'_>, Area)], end: u32) -> Option<Html> {
+        let Event { at, kind, label } = self.strip.events.last()?;
+        let next = placed.iter().find(|(cell, _)| cell.last().is_some_and(|own| own.at >= *at));
+        let x = next.map_or(end, |(_, area)| area.x);
+        let class = match kind {
+            EventKind::Command => "flag",
+            EventKind::Fault => "flag c-err",
+            EventKind::Swarm => "flag c-3",
+        };
+        let words = squeeze(label.trim_start_matches("docker "), letters_in(self.width - 4));
+        // A flag near the right edge has its words on the left.
+        let left = x.min(self.width.saturating_sub(width_of(&words) + 4));
+        Some(html! {
+            <g {class}><title>{ label }</title>
+                { path("", format!("M{x} {}V{}", if left < x { TOP } else { 2 }, TOP + BAND)) }
+                { text("mn", left + 3, 11, &words) }
+            </g>
+        })
     }
 }
