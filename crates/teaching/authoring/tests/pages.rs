@@ -56,7 +56,7 @@ fn the_pages_of_the_course() {
     ] {
         assert!(pages["visita-guiada.en.html"].contains(wanted), "{wanted}");
     }
-    assert!(pages["malha-todo-no-responde.es.html"].contains("<img src=\"data:image/svg"));
+    assert!(pages["servico-e-convergencia.es.html"].contains("<img src=\"data:image/svg"));
 
     for (file, text) in course::lessons() {
         let (lesson, page) = (Lesson::read(file, text).0, &pages[&file.replace(".md", ".html")]);
