@@ -52,6 +52,7 @@ const OURS: &[(&str, &[&str])] = &[
     (
         "authoring",
         &[
+            "rehearsal",
             "host",
             "lesson-text",
             "course",
