@@ -2,12 +2,13 @@
 
 /// A word of a name that ends in one of these announces a secret, as in `PGPASSWORD`.
 const SECRET_ENDINGS: &str = "PASSWORD PASSWD PASSPHRASE PASS PWD SECRET TOKEN APIKEY MASTERAUTH \
-    SENHA SEGREDO CHAVE CREDENCIAL CREDENCIAIS CONTRASENA CONTRASEÑA SECRETO CLAVE LLAVE CREDENCIALES";
+    SENHA SEGREDO CHAVE CREDENCIAL CREDENCIAIS CONTRASENA CONTRASEÑA SECRETO CLAVE LLAVE \
+    CREDENCIALES";
 /// Portuguese and Spanish put the secret's word first, as in `CHAVEAPI`.
 const SECRET_BEGINNINGS: &str = "SENHA SEGREDO CHAVE CONTRASE CLAVE LLAVE";
 const LOOKALIKES: &str = "BYPASS COMPASS OLDPWD ENCLAVE MONKEY TURKEY HOTKEY VALKEY";
-/// These announce a secret only as a name's last word, as does one that ends in `KEY`: `TS_AUTHKEY`,
-/// but not `KEY_PREFIX`.
+/// These announce a secret only as a name's last word, as does one that ends in `KEY`:
+/// `TS_AUTHKEY`, but not `KEY_PREFIX`.
 const LAST_WORDS: &str = "PSK PW SALT AUTH CREDENTIAL COOKIE";
 /// After the secret's word, these make the name that of a setting about the secret.
 const QUALIFIERS: &str = "FILE PATH DIR NAME ID URL URI ENDPOINT HOST PORT HEADER STDIN TYPE \

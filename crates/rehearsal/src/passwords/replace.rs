@@ -15,16 +15,16 @@ pub(super) fn is_example(value: &str) -> bool {
     value.strip_prefix(EXAMPLE).is_some_and(|number| number.parse::<u32>().is_ok())
 }
 
-/// Gives each secret an example value. Equal passwords stay equal and different ones different, also
-/// across files, so a stack runs as before.
+/// Gives each secret an example value. Equal passwords stay equal and different ones different,
+/// also across files, so a stack runs as before.
 #[derive(Default)]
 pub struct Examples {
     numbers: BTreeMap<Vec<u8>, usize>,
 }
 
 impl Examples {
-    /// A file with examples for its secrets, and those secrets. The text is `None` if a secret would
-    /// remain, such as one that is folded over several lines.
+    /// A file with examples for its secrets, and those secrets. The text is `None` if a secret
+    /// would remain, such as one that is folded over several lines.
     pub fn replace_in(&mut self, file: &str) -> (Option<String>, Vec<Secret>) {
         let (secrets, identifiers) = read(file);
         let replaced = replace(file, &secrets, &identifiers, |value| {

@@ -53,7 +53,9 @@ pub(crate) fn Coach(props: &Props) -> Html {
                 { countdown(language, lesson, props.seconds, &props.dispatch) }
             }
             <div data-message="">
-                { passed.zip(view).map(|(step, view)| result::step_result(context, step, view, props.can_explain)) }
+                { passed.zip(view).map(|(step, view)| {
+                    result::step_result(context, step, view, props.can_explain)
+                }) }
                 if let Some(text) = message(props) { <div class="note w prose">{ text }</div> }
             </div>
             { props.lesson.as_ref().map(|lesson| recovery(context, lesson, &props.dispatch)) }

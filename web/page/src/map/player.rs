@@ -56,8 +56,9 @@ pub(crate) fn Player(Props { language, playlist, dispatch }: &Props) -> Html {
     });
     // A disabled button would drop the focus.
     let step = |way: &'static str, label: &'static str, to: (usize, usize)| {
+        let class = classes!("btn", (way == "on" && place < last).then_some("p"));
         html! {
-            <button type="button" class={classes!("btn", (way == "on" && place < last).then_some("p"))} data-go={way}
+            <button type="button" {class} data-go={way}
                 autofocus={way == "on"} aria-disabled={(to.1 == place).then_some("true")}
                 onclick={go.reform(move |_| to)}>{ label }</button>
         }
@@ -65,10 +66,12 @@ pub(crate) fn Player(Props { language, playlist, dispatch }: &Props) -> Html {
     let close = text!(language => "page.close");
     html! {
         <dialog ref={node} class="pop player" aria-label={text!(language => "page.explain")}
-            aria-describedby="player-sentence" {onkeydown} onclose={dispatch.reform(|_| Action::Play(None))}>
+            aria-describedby="player-sentence" {onkeydown}
+            onclose={dispatch.reform(|_| Action::Play(None))}>
             <form method="dialog" class="line">
                 if playlist.explanations.len() > 1 {
-                    <select class="grow" aria-label={text!(language => "page.explain.other")} {onchange}>
+                    <select class="grow" aria-label={text!(language => "page.explain.other")}
+                        {onchange}>
                         { for playlist.explanations.iter().enumerate().map(|(at, own)| html! {
                             <option selected={at == chosen}>{ &own.title }</option>
                         }) }
@@ -76,13 +79,15 @@ pub(crate) fn Player(Props { language, playlist, dispatch }: &Props) -> Html {
                 } else {
                     <h2 class="grow">{ &explanation.title }</h2>
                 }
-                <button class="btn q i" aria-label={close} title={close} data-close="">{ icon("x", 14) }</button>
+                <button class="btn q i" aria-label={close} title={close} data-close="">
+                    { icon("x", 14) }</button>
             </form>
             <p id="player-sentence" aria-live="polite">{ &scene.sentence }</p>
             { picture(scene) }
             <div class="stepper">
                 { step("back", text!(language => "page.explain.back"), back) }
-                <span data-scene={place.to_string()}>{ format!("{} / {}", place + 1, last + 1) }</span>
+                <span data-scene={place.to_string()}>
+                    { format!("{} / {}", place + 1, last + 1) }</span>
                 { step("on", text!(language => "page.explain.on"), on) }
             </div>
         </dialog>
@@ -138,13 +143,17 @@ fn actor(scene: &Scene, place: usize) -> Html {
     let received = scene.arrows.iter().filter(|arrow| arrow.to == place).map(|arrow| {
         html! {
             <p class={classes!("received", arrow.is_lost.then_some("lost"))}>
-                { if arrow.is_lost { "✕ " } else { "" } }{ &scene.actors[arrow.from].name }{ ": " }<q>{ &arrow.label }</q></p>
+                { if arrow.is_lost { "✕ " } else { "" } }{ &scene.actors[arrow.from].name }{ ": " }
+                <q>{ &arrow.label }</q></p>
         }
     });
     html! {
         <li class={class_of(*tone)}>
             <h3>{ machine.map(|machine| machine_icon(sign_of(machine), 16)) }{ name }</h3>
-            <strong>if *tone == Tone::Leader { { coloured("star-ic", "star", 16) } }{ state }</strong>
+            <strong>
+                if *tone == Tone::Leader { { coloured("star-ic", "star", 16) } }
+                { state }
+            </strong>
             <small>{ detail }</small>
             if !chips.is_empty() { <ul class="held">{ for chips.iter().map(chip) }</ul> }
             { for received }

@@ -30,7 +30,10 @@ pub(super) fn question(
         },
         Question::Link(link) => link_contents(language, link, &button),
     };
-    html! { <div class="note w exact-text rehearsal-question" role="group" tabindex="-1">{ content }</div> }
+    html! {
+        <div class="note w exact-text rehearsal-question" role="group" tabindex="-1">
+            { content }</div>
+    }
 }
 
 fn link_contents(

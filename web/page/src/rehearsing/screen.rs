@@ -26,7 +26,7 @@ pub(crate) fn rehearsal(language: Language, state: &State, dispatch: &Callback<A
                         { text!(language => "page.rehearsal.example") }</button>
                 }
             </p>
-            { state.question.as_ref().map(|asked| question(language, asked, dispatch)).unwrap_or_default() }
+            if let Some(asked) = &state.question { { question(language, asked, dispatch) } }
             { form(language, state, dispatch) }
             <div class="run">
                 <div class="acts">

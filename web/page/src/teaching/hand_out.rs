@@ -133,7 +133,8 @@ fn offer(language: Language, own: &Own, id: &str, dispatch: &Callback<Action>) -
         <>
             { readable(language, edition.mode) }
             if !edition.findings.is_empty() {
-                <ul class="findings" data-left-out="">{ for edition.findings.iter().map(finding) }</ul>
+                <ul class="findings" data-left-out="">
+                    { for edition.findings.iter().map(finding) }</ul>
             }
             { students_text(language, id, &edition.text) }
             if own.base.starts_with("file:") {

@@ -13,7 +13,8 @@ const REMOVED: &[&str] = &[
     "<details open><summary><b>¶</b></summary>§</details>",
     "<details>\n\n§\n\n</details>",
     "<details><summary>¶ §</summary>\n\n```text\n§\n```\n\n??? note\n\n</details>",
-    "<details><summary>¶</summary>\n\n<details><summary>Hint</summary>\n\n§\n\n</details>\n\n§\n\n</details>",
+    "<details><summary>¶</summary>\n\n<details><summary>Hint</summary>\n\n§\n\n</details>\n\n\
+     §\n\n</details>",
     "<!-- §\n\n<details>\n\n§\n\n</details>\n\n§ -->",
     "Text <!-- § --> more.",
     "[//]: # (§)",
@@ -116,7 +117,8 @@ fn lesson(body: &str, (check, rule): (&str, &str)) -> String {
     let draw = if check.contains("{one}") { "  one: [§]\n" } else { "" };
     let text = format!(
         "---\nid: a\ncluster: 1 machine\ndraw:\n  n: 10..99\n{draw}---\n## One {{n}}\n\n{body}\n\n\
-         Text.\n\n```ask\nid q\nWhich?\n```\n\n```check\nstep one\nanswer q ~ \"*\"\n{check}\n```\n\n\
+         Text.\n\n```ask\nid q\nWhich?\n```\n\n\
+         ```check\nstep one\nanswer q ~ \"*\"\n{check}\n```\n\n\
          ```feedback\n{rule}\n```\n\n```solution\nanswer q = a\n```\n"
     );
     text.replace('§', MARK)

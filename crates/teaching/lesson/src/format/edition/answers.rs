@@ -139,19 +139,20 @@ impl Edition {
         let names_kind = |word: &str| Kind::ALL.iter().any(|it| it.0 == word);
         let is_kind = move |at: usize| matches!(&tokens[at].1, Token::Word(it) if names_kind(it));
         tokens.windows(4).enumerate().filter_map(move |(at, four)| {
-            let [(_, Token::Word(word)), (id, Token::Word(_)), (_, Token::Cmp(cmp)), (span, token)] =
-                four
-            else {
+            let [first, (id, Token::Word(_)), (_, Token::Cmp(cmp)), (span, token)] = four else {
                 return None;
             };
             // In `service answer replicas == 3`, the word is a name.
-            if word != "answer" || at.checked_sub(1).is_some_and(is_kind) {
+            let is_answer = matches!(&first.1, Token::Word(word) if word == "answer");
+            if !is_answer || at.checked_sub(1).is_some_and(is_kind) {
                 return None;
             }
             let is_hashed = matches!(tokens.get(at + 4), Some((_, Token::Text(_))));
             let (question, written) = (&line[id.clone()], &line[span.clone()]);
             let value = match (token, is_hashed) {
-                (Token::Word(text) | Token::Text(text), false) => self.value(question, *cmp, written, text),
+                (Token::Word(text) | Token::Text(text), false) => {
+                    self.value(question, *cmp, written, text)
+                }
                 _ => Value::Opaque,
             };
             Some(AnswerCondition { question, cmp: *cmp, span: span.clone(), value })
