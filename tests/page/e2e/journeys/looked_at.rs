@@ -101,13 +101,14 @@ fn no_screen_has_a_barrier() -> Result<()> {
     run(&journey, "docker service create -d --reserve-memory 900G nginx; echo fila$?", "fila0")?;
     journey.see(".refusal")?;
     look("a task that every node refuses")?;
-    run(&journey, "cortar worker2; cortar manager1; sleep 30; echo fim$?", "fim0")?;
-    journey.see(".loss")?;
-    look("an election under traffic")?;
     journey.click("[data-explain]")?;
     journey.see(".player .scene")?;
     look("the player")?;
     journey.keys(&e2e::key::ESCAPE.to_string())?;
+    run(&journey, "cortar worker2; cortar manager1; sleep 30; echo fim$?", "fim0")?;
+    journey.see(".loss")?;
+    journey.see("[data-office]:not(.vacant)")?;
+    look("an election under traffic")?;
     journey.viewport(390, 844)?;
     journey.click("[data-open-tab=map]")?;
     look("an election on a phone")?;
