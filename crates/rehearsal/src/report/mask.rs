@@ -112,10 +112,19 @@ impl Mask {
             true => word.len() >= MIN_UNUSUAL_LOWER_CASE_LENGTH,
             false => word.len() >= MIN_UNUSUAL_LENGTH && !word.chars().all(char::is_uppercase),
         };
+        // The dashes of a random key may cut it into pieces that each look ordinary.
+        let is_key = |word: &&str| {
+            word.len() >= MIN_UNUSUAL_LENGTH
+                && !word.starts_with('-')
+                && word.contains(char::is_lowercase)
+                && word.contains(char::is_uppercase)
+        };
         for Field { name, span, is_harmless } in fields(stack) {
             if !is_harmless && name != "#" {
-                let words = stack[span].split(|c: char| !c.is_alphanumeric()).filter(is_unusual);
-                words.for_each(|word| self.add(&name, word, false));
+                let value = &stack[span];
+                let keys = value.split(|c: char| !c.is_alphanumeric() && c != '-' && c != '_');
+                let words = value.split(|c: char| !c.is_alphanumeric()).filter(is_unusual);
+                keys.filter(is_key).chain(words).for_each(|word| self.add(&name, word, false));
             }
         }
     }
