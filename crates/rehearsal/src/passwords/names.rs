@@ -99,7 +99,7 @@ fn looks_random(part: &str) -> bool {
     part.len() >= MIN_KEY_LENGTH && changes * 4 >= part.len()
 }
 
-/// Whoever has a webhook's address can post to it.
+/// A webhook URL is a secret, because it needs no other authentication.
 fn is_webhook(name: &str, value: &str) -> bool {
     let path = value.split_once("://").and_then(|(_, address)| address.split_once('/'));
     path.is_some_and(|(_, path)| !path.is_empty())

@@ -11,7 +11,7 @@ use locale::{Text, say, text};
 use std::collections::BTreeSet;
 use wire::explanation::{Actor, Chip, Tone};
 
-/// A phone has room for so many actors below the sentence.
+/// More would not fit below the sentence on a phone.
 const MAX_ACTORS: usize = 5;
 const MAX_CHIPS: usize = 3;
 

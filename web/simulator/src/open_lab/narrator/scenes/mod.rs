@@ -18,7 +18,7 @@ use support::Rc;
 use wire::explanation::{Actor, Arrow, Playlist};
 use wire::{FromWorker, LessonShown};
 
-/// A leader that fails takes its tasks along. For so long, its election is the greater news.
+/// The player opens with an election, unless tasks have changed more than this long after it.
 const ELECTION_FIRST_US: u64 = 120 * SECOND_US;
 
 enum Topic<'l> {
