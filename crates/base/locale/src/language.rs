@@ -4,6 +4,22 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use serde::{Deserialize, Serialize};
 
+#[cfg(inside)]
+macro_rules! own {
+    ($file:literal) => {
+        Some(include_str!(concat!("../texts/", $file, ".txt")))
+    };
+}
+
+#[cfg(not(inside))]
+macro_rules! own {
+    ($file:literal) => {{
+        static TEXT: std::sync::OnceLock<Option<String>> = std::sync::OnceLock::new();
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/texts/", $file, ".txt");
+        TEXT.get_or_init(|| std::fs::read_to_string(path).ok()).as_deref()
+    }};
+}
+
 macro_rules! languages {
     ($($name:ident: $tag:literal, $file:literal, $own:literal;)*) => {
         /// A language.
@@ -36,10 +52,7 @@ macro_rules! languages {
             #[must_use]
             pub fn catalogue(self) -> Option<&'static str> {
                 match self {
-                    $(Self::$name => crate::file!(
-                        concat!("texts/", $file, ".txt"),
-                        Some(include_str!(concat!("../texts/", $file, ".txt")))
-                    ),)*
+                    $(Self::$name => crate::file!(concat!("texts/", $file, ".txt"), own!($file)),)*
                 }
             }
         }
