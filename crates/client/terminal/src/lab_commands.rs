@@ -146,6 +146,11 @@ pub fn typed_fault(argv: &[String]) -> Option<Fault> {
     Some(fault)
 }
 
+/// The lab opens and closes a port for both protocols, so it takes `4789/udp` as `4789`.
+fn port_with_any_protocol(text: &str) -> Option<u16> {
+    port_number(text.strip_suffix("/udp").or_else(|| text.strip_suffix("/tcp")).unwrap_or(text))
+}
+
 /// The meaning of a typed line, if it is a lab word.
 pub(crate) fn find(argv: &[String]) -> Option<Word> {
     let (name, args) = argv.split_first()?;
@@ -162,7 +167,7 @@ pub(crate) fn find(argv: &[String]) -> Option<Word> {
         (Meaning::Machine(fault), _) => Word::Fault(fault(args.first()?.clone())),
         (Meaning::Port(fault), _) => {
             let (machine, rest) = args.split_first()?;
-            let port = if let [port] = rest { port_number(port) } else { None };
+            let port = if let [port] = rest { port_with_any_protocol(port) } else { None };
             match port {
                 Some(port) => Word::Fault(fault(machine.clone(), port)),
                 None => Word::Usage(note!("note.word.no-port", word)),
