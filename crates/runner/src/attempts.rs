@@ -9,10 +9,10 @@ use anyhow::{Context, Result, bail};
 use authoring::translation;
 use authoring::validation::play;
 use lesson::format::transcript::parse_verb;
-use lesson::playthrough::{Recovery, Way};
+use lesson::playthrough::{NextAction, Recovery, Way};
 use lesson::script::transcript::Action;
 use lesson::work::UserInput;
-use lesson::{History, Lesson, Player, Playthrough, Script, Severity, ready_workbench};
+use lesson::{History, Lesson, Message, Player, Playthrough, Script, Severity, ready_workbench};
 use lesson_text::lines::is_rule;
 use locale::say;
 use serde::Deserialize;
@@ -76,6 +76,15 @@ impl Attempt {
     }
 }
 
+/// When copies of the lab search for a way back, which takes most of an attempt's time.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Search {
+    /// As in the page.
+    Always,
+    /// Only for an attempt that forbids some words.
+    ForForbiddenWords,
+}
+
 /// Lessons brought to the beginning of a step, by lesson and step.
 type Begun = BTreeMap<(String, String), Playthrough>;
 
@@ -86,7 +95,7 @@ type Begun = BTreeMap<(String, String), Playthrough>;
 pub fn run(out: &mut impl Write, as_json: bool, lessons: &Path, file: &Path) -> Result<bool> {
     let text = read(file)?;
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-    run_lines(out, as_json, lessons, file, lines)
+    run_lines(out, as_json, Search::Always, lessons, file, lines)
 }
 
 /// Like [`run`], for some lines of the file, each with its number.
@@ -96,6 +105,7 @@ pub fn run(out: &mut impl Write, as_json: bool, lessons: &Path, file: &Path) -> 
 pub fn run_lines<'t>(
     out: &mut impl Write,
     as_json: bool,
+    search: Search,
     lessons: &Path,
     file: &Path,
     lines: impl Iterator<Item = (usize, &'t str)>,
@@ -106,8 +116,7 @@ pub fn run_lines<'t>(
     for (number, line) in lines {
         let attempt: Attempt =
             serde_json::from_str(line).with_context(|| format!("{}:{number}", file.display()))?;
-        // The search is slow, so it runs only where its offers count.
-        let has_offers = as_json || attempt.never_says.is_some();
+        let has_offers = search == Search::Always || attempt.never_says.is_some();
         let mut search = |history: &mut History| {
             if has_offers {
                 history.search_at_once();
@@ -131,6 +140,7 @@ pub fn run_lines<'t>(
                 "n": n, "lesson": lesson, "step": step, "passed": passed, "messages": messages,
                 "diagnoses": diagnoses, "error": error,
                 "passed_steps": history.as_ref().map(passed_steps).unwrap_or_default(),
+                "next": history.as_ref().and_then(next_action),
                 "way_back": history.and_then(recovery),
             });
             writeln!(out, "{line}")?;
@@ -158,7 +168,7 @@ pub fn run_lines<'t>(
 pub struct Played {
     /// Whether the step at which it began has passed.
     pub has_passed: bool,
-    /// What the coach has said, without its marks. A message that an offer replaces is left out.
+    /// The messages that the student has read, without their marks.
     pub messages: Vec<String>,
     /// For each message, the names of its cause and its fix.
     pub diagnoses: Vec<Vec<String>>,
@@ -183,16 +193,15 @@ impl Played {
     ) -> Result<Self> {
         let step = start.player().current();
         let mut history = History::new(start);
-        let said = history.playthrough().player().last_said();
-        let mut hidden = Vec::new();
+        let mut said = history.playthrough().player().last_said();
+        let mut new: Vec<Message> = Vec::new();
         attempts(&mut history, inputs, &mut |history| {
             watch(history);
-            hidden.extend(history.objection_to_repair());
+            new.extend(history.messages_after(said));
+            said = history.playthrough().player().last_said();
         })?;
-        hidden.extend(history.objection_to_repair());
+        new.dedup_by(|later, earlier| later.text == earlier.text);
         let player = history.playthrough().player();
-        let mut new = Vec::from_iter(player.said_after(said));
-        new.retain(|message| !hidden.contains(&message.number));
         let messages = new.iter().map(|message| plain(&message.text)).collect();
         let diagnoses = new.iter().map(|message| message.diagnosis.clone()).collect();
         Ok(Self { has_passed: player.current() > step, messages, diagnoses, history })
@@ -203,6 +212,18 @@ fn passed_steps(history: &History) -> Vec<String> {
     let player = history.playthrough().player();
     let passed = (0..player.current()).filter(|step| player.failure(*step).is_none());
     passed.map(|step| player.lesson().steps[step].check.id.clone()).collect()
+}
+
+/// What the screen names next, before the student asks for anything.
+fn next_action(history: &History) -> Option<Value> {
+    let guidance = history.guidance();
+    Some(match guidance.action.as_ref()? {
+        NextAction::Command(_) => {
+            json!({ "kind": "command", "command": guidance.line(history.playthrough())? })
+        }
+        NextAction::AskForRecovery => json!({ "kind": "button" }),
+        NextAction::Recover(_) => json!({ "kind": "way_back" }),
+    })
 }
 
 /// What the lab offers to a learner who now asks for help.
@@ -363,6 +384,7 @@ fn attempts(
     while let Some(at) = history.playthrough().player().explains_at()
         && history.step(at).is_some()
     {}
+    watch(history);
     Ok(())
 }
 

@@ -39,7 +39,8 @@ fn trials(file: &Path) -> Vec<Trial> {
         Trial::test(name, move || {
             let lines = lines.iter().map(|(number, line)| (*number, line.as_str()));
             let mut out = Vec::new();
-            let good = attempts::run_lines(&mut out, false, &root().join("lessons"), &file, lines)?;
+            let (search, lessons) = (attempts::Search::ForForbiddenWords, root().join("lessons"));
+            let good = attempts::run_lines(&mut out, false, search, &lessons, &file, lines)?;
             if good { Ok(()) } else { Err(String::from_utf8_lossy(&out).into()) }
         })
     };

@@ -89,10 +89,20 @@ fn right_attempt_hears_of_no_mistake(line: &str) -> Result<(), Failed> {
 
 fn says_nothing_false(line: &str) -> Result<(), Failed> {
     let attempt: Value = serde_json::from_str(line)?;
-    let Played { has_passed, messages, .. } = played(line);
-    let false_words = attempt["want"]["never_says"].as_str().unwrap();
-    assert!(messages.iter().all(|said| !said.contains(false_words)), "{messages:#?}");
-    assert!(if attempt["valid"] == true { has_passed } else { !messages.is_empty() });
+    let search = &mut lesson::History::search_at_once;
+    let Played { has_passed, messages, mut history, .. } =
+        Played::line(&root().join("lessons"), line, search).unwrap();
+    if let Some(words) = attempt["want"]["never_says"].as_str() {
+        assert!(messages.iter().all(|said| !said.contains(words)), "{messages:#?}");
+    }
+    if let Some(words) = attempt["want"]["never_offers"].as_str() {
+        history.ask_for_help();
+        history.search_at_once();
+        let offer = history.recovery();
+        assert!(!format!("{offer:?}").contains(words), "{offer:#?}");
+    }
+    assert!(attempt["valid"].as_bool().is_none_or(|is_valid| is_valid == has_passed));
+    assert!(!messages.is_empty() || has_passed);
     Ok(())
 }
 

@@ -60,6 +60,7 @@ impl Worker {
             ToWorker::StepStart => lab.back_to_step(),
             ToWorker::Search => news.extend(lab.search()),
             ToWorker::GoBack => lab.go_back(),
+            ToWorker::AskWayBack => lab.ask_way_back(),
             ToWorker::RecoverFiles => lab.recover_files(),
             ToWorker::Travel(to) => lab.travel(to),
             ToWorker::Choose(branch) => lab.choose(branch),

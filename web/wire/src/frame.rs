@@ -339,19 +339,6 @@ pub struct Offer {
     pub button: String,
 }
 
-/// Where an open line of the checks leads.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Lead {
-    /// To the question at this place among the step's.
-    Question(usize),
-    /// The line with this text comes first.
-    After(String),
-    /// No command has run in the step yet.
-    Untried,
-    /// The coach's words for the line.
-    Reason(String),
-}
-
 /// The command or the question of a step's text that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DuePart {
@@ -376,14 +363,14 @@ pub struct LessonShown {
     pub page: usize,
     /// The lines of the open step that waiting will meet, and when.
     pub due: Vec<(usize, Timestamp)>,
-    /// The lines of the open step that lead somewhere.
-    pub leads: Vec<(usize, Lead)>,
     /// The player's message about the last attempt.
     pub message: Vec<Block>,
     /// The current step's way through.
     pub solution: Vec<Todo>,
     pub solution_state: SolutionState,
     pub offer: Option<Offer>,
+    /// The lab is at a dead end, and one button asks for its offer.
+    pub has_way_back: bool,
     /// The paths of the edited files that a recovery has taken away.
     pub left_files: Vec<String>,
     /// The question whose answer the message is about.

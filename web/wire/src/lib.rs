@@ -70,6 +70,8 @@ pub enum ToWorker {
     Search,
     /// The learner takes the recovery that is offered.
     GoBack,
+    /// The student wants to see the recovery from a dead end.
+    AskWayBack,
     /// The learner wants the files that this has taken away.
     RecoverFiles,
     Answer {

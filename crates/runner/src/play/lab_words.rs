@@ -4,6 +4,7 @@ use super::notes::Notes;
 use super::prose::{Row, Style, rows, said};
 use super::recovery::{left_files, typed_solution};
 use super::session::Session;
+use lesson::playthrough::NextAction;
 use lesson::work::UserInput;
 use lesson::{History, LabWord};
 use locale::{Text, say, text};
@@ -30,10 +31,16 @@ pub(super) fn obey(session: &mut Session, notes: &mut Notes, width: usize) -> Re
     obeying.reply
 }
 
-/// Takes the recovery that is offered, or else goes to the start of the step.
+/// Takes the recovery that is offered, or else goes to the start of the step. A recovery that was
+/// not shown yet is only shown, since the student must first read its cost.
 pub(super) fn go_back(session: &mut Session, notes: &mut Notes, width: usize) -> Reply {
     let history = &mut session.history;
     history.search_at_once();
+    if history.guidance().action == Some(NextAction::AskForRecovery) {
+        history.ask_for_help();
+        history.search_at_once();
+        return Reply { rows: notes.news_of(session, width), has_jumped: false };
+    }
     if history.recovery().is_some_and(|offer| offer.repair().is_empty()) {
         history.go_back();
     } else {

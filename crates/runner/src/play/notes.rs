@@ -5,7 +5,7 @@ use super::recovery;
 use super::session::Session;
 use lesson::checks::environment::Environment;
 use lesson::format::markdown::Block;
-use lesson::{MessageFrom, Player, State, StepView};
+use lesson::{Message, MessageFrom, Player, State, StepView};
 use locale::say;
 
 /// What was told so far.
@@ -45,8 +45,8 @@ impl Notes {
 
     /// Like [`Self::news`], with what copies of a simulated lab have found.
     pub(super) fn news_of(&mut self, session: &Session, width: usize) -> Vec<Row> {
-        self.messages = self.messages.max(session.history.objection_to_repair().unwrap_or(0));
-        let mut rows = self.news(session.player(), session.workbench(), width);
+        let messages = session.history.messages_after(self.messages);
+        let mut rows = self.news_with(&messages, session.player(), session.workbench(), width);
         rows.extend(self.recovery.news(session, width));
         rows
     }
@@ -54,6 +54,16 @@ impl Notes {
     /// What has changed since last asked.
     pub(super) fn news(
         &mut self,
+        player: &Player,
+        world: &dyn Environment,
+        width: usize,
+    ) -> Vec<Row> {
+        self.news_with(player.said_after(self.messages), player, world, width)
+    }
+
+    fn news_with(
+        &mut self,
+        messages: &[Message],
         player: &Player,
         world: &dyn Environment,
         width: usize,
@@ -68,7 +78,7 @@ impl Notes {
             let met: Vec<bool> =
                 step.checks.iter().map(|check| check.state == State::Met).collect();
             for (k, (check, met)) in step.checks.iter().zip(&met).enumerate() {
-                if *met && !self.met.get(k).copied().unwrap_or(false) {
+                if *met && check.is_listed && !self.met.get(k).copied().unwrap_or(false) {
                     out.extend(said("●", &check.text, width, Style::Good));
                 }
             }
@@ -90,7 +100,7 @@ impl Notes {
                 ));
             }
         }
-        for message in player.said_after(self.messages) {
+        for message in messages {
             let (sign, style) = match message.from {
                 MessageFrom::Done => ("✓", Style::Good),
                 MessageFrom::Precondition
@@ -147,7 +157,7 @@ impl Notes {
         out.extend(rows(&shown, width));
         self.asked.clear();
         out.extend(self.new_questions(step, width));
-        for check in &step.checks {
+        for check in step.listed() {
             out.extend(said(sign(check.state), &check.text, width, Style::Plain));
         }
         self.met = step.checks.iter().map(|check| check.state == State::Met).collect();
@@ -169,7 +179,7 @@ pub(super) const fn sign(state: State) -> &'static str {
 pub(super) fn status(session: &Session) -> String {
     let view = session.player().view(session.workbench());
     let Some(step) = view.steps.get(view.current) else { return String::new() };
-    let marks: Vec<&str> = step.checks.iter().map(|check| sign(check.state)).collect();
+    let marks: Vec<&str> = step.listed().map(|check| sign(check.state)).collect();
     let (at, all) = (view.current + 1, view.steps.len());
     say!("enxame.play.status", at, all, marks = marks.join(" "), heading = step.heading)
 }

@@ -1,16 +1,16 @@
-//! Prints what a search on copies of the lab found: a recovery, or that waiting is enough.
+//! Prints the next action after a mistake, or that waiting is enough.
 
 use super::prose::{Row, Style, said};
 use super::session::{Session, written};
-use lesson::playthrough::Recovery;
-use lesson::script::transcript::Transcript;
+use lesson::playthrough::{NextAction, Recovery};
+use lesson::script::transcript::{Action, Transcript};
 use lesson::{Forecast, History, Next, Playthrough, Script};
 use locale::say;
 
 /// What was told so far.
 #[derive(Debug, Default)]
 pub(super) struct Told {
-    offer: Option<Recovery>,
+    action: Option<NextAction>,
     /// The number of the coach's last message for which the lab has looked ahead.
     message: u64,
     is_search_awaited: bool,
@@ -19,15 +19,15 @@ pub(super) struct Told {
 impl Told {
     /// Has a standing offer told again, because the learner has asked for help.
     pub(super) fn forget_offer(&mut self) {
-        self.offer = None;
+        self.action = None;
     }
 
     /// What has changed since the last call.
     pub(super) fn news(&mut self, session: &Session, width: usize) -> Vec<Row> {
         let mut rows = Vec::new();
-        let last_said = session.player().last_said();
-        if std::mem::replace(&mut self.message, last_said) != last_said
-            && session.history.objection_to_repair() != Some(last_said)
+        let guidance = session.history.guidance();
+        if let Some(message) = &guidance.message
+            && std::mem::replace(&mut self.message, message.number) != message.number
             && let Some(advice) = Forecast::advice_at_once(session.history.playthrough())
         {
             rows.extend(said("»", &advice, width, Style::Note));
@@ -36,11 +36,24 @@ impl Told {
         if !std::mem::replace(&mut self.is_search_awaited, is_awaited) && is_awaited {
             rows.extend(said("·", &say!("way-back.searching"), width, Style::Note));
         }
-        let offer = session.history.recovery();
-        if offer != self.offer {
-            rows.extend(offer.iter().flat_map(|offer| offer_rows(offer, width)));
-            self.offer = offer;
+        // The step's text is above, so its next command is repeated only below a message.
+        let line = guidance.line(session.history.playthrough());
+        let is_repeated = guidance.message.is_some() || guidance.command().is_none();
+        let action = guidance.action.filter(|_| is_repeated);
+        if action == self.action {
+            return rows;
         }
+        match (&action, line) {
+            (Some(NextAction::Recover(offer)), _) => rows.extend(offer_rows(offer, width)),
+            (Some(NextAction::AskForRecovery), _) => {
+                rows.extend(said("↩", &say!("enxame.play.ask-way-back"), width, Style::Note));
+            }
+            (Some(NextAction::Command(_)), Some((machine, text))) => {
+                rows.push(Row::new(written(&Action::Command { machine, text }), Style::Faint));
+            }
+            (Some(NextAction::Command(_)) | None, _) => {}
+        }
+        self.action = action;
         rows
     }
 }

@@ -255,7 +255,15 @@ fn the_offered_checks_correct_the_verdicts_that_a_teachers_lessons_got_wrong() {
     }
     let is_right = |lessons: &Path, line: &str| {
         let line = [(1, line)].into_iter();
-        runner::attempts::run_lines(&mut Vec::new(), false, lessons, Path::new(""), line).unwrap()
+        runner::attempts::run_lines(
+            &mut Vec::new(),
+            false,
+            runner::attempts::Search::Always,
+            lessons,
+            Path::new(""),
+            line,
+        )
+        .unwrap()
     };
     for line in attempts.lines() {
         assert!(!is_right(&input("../without-rules"), line), "{line}");

@@ -84,7 +84,7 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     journey.click("[data-fault=kill]")?;
     journey.wait_for_text(".ticks", "depois de “Dar um palpite”")?;
     journey.click("[data-ask=p2] [value=ninguem]")?;
-    journey.wait_for_text("[data-check-state=met]", "Esperar o resultado")?;
+    journey.wait_for_text("[data-check-state=met]", "Dar um palpite")?;
     run(&journey, "sleep 10; docker service ps site", "non-zero exit")?;
     journey.wait_for_text(".result", "Você disse: O site fica com uma réplica a menos")?;
     journey.wait_for_text(".folded td", "(137)")?;

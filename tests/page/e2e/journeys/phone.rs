@@ -194,7 +194,7 @@ fn only_a_tap_on_a_field_raises_the_keyboard_and_a_passed_step_lowers_it() -> Re
     ran(&journey, 1, "hostname")?;
     ensure!(!journey.has(":focus:read-write")?, "a tapped command has raised the keyboard");
 
-    tap(".ticks .leads")?;
+    tap(".instruction [data-due] button")?;
     journey.see("[data-ask=nome] input:focus")?;
     journey.keys("node1")?;
     enter(&journey)?;

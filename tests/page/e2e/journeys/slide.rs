@@ -100,7 +100,7 @@ fn a_phones_first_visit_shows_a_failure_and_its_repair_and_then_rests() -> Resul
         in_view(&journey, part)?;
     }
     journey.click("[data-demo-action]")?;
-    journey.wait_for_text("[data-demo=recovered] [data-demo-action]", "docker node ls")?;
+    journey.wait_for_text("[data-demo=recovered] [data-demo-action]", "Ver quem caiu")?;
     journey.wait_until(
         "!document.querySelector('[data-flowing]') && !document.getAnimations().length",
     )?;

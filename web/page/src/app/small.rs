@@ -2,7 +2,6 @@
 //! and the line above a keyboard.
 
 use super::App;
-use crate::learning::listed;
 use crate::map;
 use crate::platform::dom;
 use crate::shared::{Intent, Mode, Tab, Tool};
@@ -104,6 +103,6 @@ impl App {
 }
 
 fn progress(step: &StepView) -> Html {
-    let met = listed(step).filter(|check| check.state == lesson::State::Met).count();
-    html! { <span class="tn">{ met }{ "/" }{ listed(step).count() }</span> }
+    let met = step.listed().filter(|check| check.state == lesson::State::Met).count();
+    html! { <span class="tn">{ met }{ "/" }{ step.listed().count() }</span> }
 }

@@ -1,13 +1,13 @@
-//! The open step's list of checks, with the button for a hint. An open line leads on.
+//! The open step's list of checks, with the button for a hint.
 
 use super::Action;
 use crate::platform::dom::Part;
-use crate::widgets::{coloured, icon, prose, send, use_size, yes};
+use crate::widgets::{coloured, icon, prose, send, use_size};
 use lesson::{CheckView, State, StepView};
 use locale::{Language, say, text};
 use support::Rc;
 use web_sys::Element;
-use wire::{Lead, LessonShown};
+use wire::LessonShown;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -17,55 +17,33 @@ pub(super) struct Props {
     pub(super) dispatch: Callback<Action>,
 }
 
-/// The place of the line whose reason is shown.
-type Explained = UseStateHandle<Option<usize>>;
-
 #[component]
 pub(super) fn Checks(props: &Props) -> Html {
-    let explained: Explained = use_state_eq(|| None);
-    // The coach's next sentence takes the reason's place.
-    let forget = explained.setter();
-    use_effect_with(props.lesson.message.clone(), move |_| forget.set(None));
     let list = use_node_ref();
     use_size(&list, show_open_line);
     let states =
-        props.lesson.step().map(|step| Vec::from_iter(listed(step).map(|line| line.state)));
+        props.lesson.step().map(|step| Vec::from_iter(step.listed().map(|line| line.state)));
     use_effect_with((list.clone(), states), |(list, _)| {
         list.cast().iter().for_each(show_open_line)
     });
-    let reason = explained.and_then(|line| reason(props, line));
-    let (dispatch, asked_for) = (props.dispatch.clone(), reason.clone());
-    use_effect_with(*explained, move |_| {
-        asked_for.into_iter().for_each(|reason| dispatch.emit(Action::Say(reason)));
-    });
     let Some(step) = props.lesson.step() else { return html! {} };
     html! {
-        <>
-            <div class="ticks">
-                <ul ref={list} tabindex="0" aria-label={text!(props.language => "page.check")}>
-                    { for listed(step).map(|check| tick(props, step, check, &explained)) }
-                    if let Some(id) = props.lesson.late_guess() { { without_guess(props, id) } }
-                </ul>
-                if step.hint_count > 0 { { hint_button(props, step) } }
-            </div>
-            <div data-reason="">
-                if let Some(text) = reason { <p class="note prose">{ prose::sentence(&text) }</p> }
-            </div>
-        </>
+        <div class="ticks">
+            <ul ref={list} tabindex="0" aria-label={text!(props.language => "page.check")}>
+                { for step.listed().map(|check| tick(props, step, check)) }
+                if let Some(id) = props.lesson.late_guess() { { without_guess(props, id) } }
+            </ul>
+            if step.hint_count > 0 { { hint_button(props, step) } }
+        </div>
     }
 }
 
 /// A list that is short of room must not show only its met lines.
 fn show_open_line(list: &Element) {
-    let wanted = ["[aria-expanded=true]", "[data-without-guess]", "li:not([data-check-state=met])"];
+    let wanted = ["[data-without-guess]", "li:not([data-check-state=met])"];
     let Some(line) = wanted.iter().find_map(|css| list.query_selector(css).ok()?) else { return };
     let below = line.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
     list.scroll_by_with_x_and_y(0.0, below);
-}
-
-/// The lines in the list. A guard that is green from the start would give outcomes away.
-pub(crate) fn listed(step: &StepView) -> impl Iterator<Item = &CheckView> {
-    step.checks.iter().filter(|check| !check.guard || check.state == State::Broken)
 }
 
 pub(super) fn awaits_guess(step: &StepView) -> bool {
@@ -95,23 +73,8 @@ fn without_guess(props: &Props, id: &str) -> Html {
     }
 }
 
-fn lead(lesson: &LessonShown, line: usize) -> Option<&Lead> {
-    lesson.leads.iter().find(|(place, _)| *place == line).map(|(_, lead)| lead)
-}
-
 pub(super) fn is_due(lesson: &LessonShown, line: usize) -> bool {
     lesson.due.iter().any(|(place, _)| *place == line)
-}
-
-fn reason(props: &Props, line: usize) -> Option<String> {
-    let language = props.language;
-    match lead(&props.lesson, line)? {
-        Lead::Question(_) => None,
-        _ if is_due(&props.lesson, line) => Some(say!(language => "page.lead.wait")),
-        Lead::After(line) => Some(say!(language => "page.lead.after", line)),
-        Lead::Untried => Some(say!(language => "page.lead.untried")),
-        Lead::Reason(text) => Some(text.clone()),
-    }
 }
 
 /// Name, icon class, icon and spoken word of a state.
@@ -127,17 +90,17 @@ fn sign(language: Language, state: State) -> [&'static str; 4] {
 /// The first line that waits says for all what they wait for. The order says enough while nothing
 /// is met, but a student may overlook a guess and do the rest.
 fn awaited<'s>(step: &'s StepView, check: &CheckView) -> Option<&'s CheckView> {
-    let first = listed(step).find(|other| other.later)?;
-    let has_begun = listed(step).any(|other| other.state == State::Met);
+    let first = step.listed().find(|other| other.later)?;
+    let has_begun = step.listed().any(|other| other.state == State::Met);
     if first.line != check.line || !has_begun && !awaits_guess(step) {
         return None;
     }
-    let mut open = step.checks.iter().filter(|other| other.state != State::Met);
+    let mut open = step.checks.iter().filter(|other| other.is_listed && other.state != State::Met);
     let above = open.clone().rfind(|other| other.line < check.line);
     above.or_else(|| open.find(|other| !other.later))
 }
 
-fn tick(props: &Props, step: &StepView, check: &CheckView, explained: &Explained) -> Html {
+fn tick(props: &Props, step: &StepView, check: &CheckView) -> Html {
     let language = props.language;
     // The clock promises that waiting is enough.
     let state = match check.state {
@@ -152,32 +115,16 @@ fn tick(props: &Props, step: &StepView, check: &CheckView, explained: &Explained
     };
     let after =
         awaited(step, check).map(|first| say!(language => "page.after-line", line = first.text));
-    let words = html! {
-        <span>
-            <span class="vh">{ said }</span>{ prose::sentence(&check.text) }
-            if let Some(after) = after { <small>{ prose::sentence(&after) }</small> }
-            if check.aim && state == State::Broken {
-                <small>{ text!(language => "page.aim-only") }</small>
-            }
-        </span>
-    };
     html! {
         <li data-check-state={name}>
-            { coloured(class, shape, 15) }{ leading(props, check.line, explained, words) }
+            { coloured(class, shape, 15) }
+            <span>
+                <span class="vh">{ said }</span>{ prose::sentence(&check.text) }
+                if let Some(after) = after { <small>{ prose::sentence(&after) }</small> }
+                if check.aim && state == State::Broken {
+                    <small>{ text!(language => "page.aim-only") }</small>
+                }
+            </span>
         </li>
-    }
-}
-
-/// A line's words, as a button if the line leads somewhere.
-fn leading(props: &Props, line: usize, explained: &Explained, words: Html) -> Html {
-    let Some(lead) = lead(&props.lesson, line) else { return words };
-    let (onclick, expanded) = if let Lead::Question(place) = lead {
-        (send(&props.dispatch, Action::Reveal(Part::Question(*place))), None)
-    } else {
-        let (is_open, explained) = (**explained == Some(line), explained.setter());
-        (Callback::from(move |_| explained.set((!is_open).then_some(line))), Some(yes(is_open)))
-    };
-    html! {
-        <button type="button" class="leads" aria-expanded={expanded} {onclick}>{ words }</button>
     }
 }

@@ -1,9 +1,8 @@
 //! An incident exercise asks for the cause after the repair. Beside the story, the question's
 //! choices would solve the case.
 
-use super::checks::listed;
 use lesson::State;
-use wire::{DuePart, Lead, LessonShown};
+use wire::{DuePart, LessonShown};
 
 /// Whether the open step's question at this place keeps its choices until the student asks.
 pub(super) fn withholds_choices(lesson: &LessonShown, place: usize) -> bool {
@@ -11,10 +10,7 @@ pub(super) fn withholds_choices(lesson: &LessonShown, place: usize) -> bool {
         return false;
     };
     let Some((ask, None)) = step.asks.get(place) else { return false };
-    let judges_answer = |line| {
-        lesson.leads.iter().any(|(at, lead)| *at == line && matches!(lead, Lead::Question(_)))
-    };
-    let mut repairs = listed(step).filter(|check| !check.aim && !judges_answer(check.line));
+    let mut repairs = step.listed().filter(|check| !check.aim && !check.is_answer);
     // A guess is made before its outcome.
     !ask.guess && !ask.choices.is_empty() && repairs.any(|check| check.state != State::Met)
 }

@@ -17,7 +17,6 @@ mod result;
 mod solution;
 mod speech;
 
-pub(crate) use checks::listed;
 pub(crate) use coach::{Coach, countdown};
 pub(crate) use due::follow as follow_due;
 pub(crate) use free_lab::Forming;
@@ -66,10 +65,9 @@ pub(crate) enum Action {
     StepStart,
     /// The recovery that is offered is taken.
     GoBack,
+    AskWayBack,
     RecoverFiles,
     Hint,
-    /// A screen reader says a sentence of the lesson.
-    Say(String),
     Solution(String),
     /// The step's solution is typed before the learner's eyes, or no longer.
     ShowMe,
@@ -115,16 +113,13 @@ impl State {
             }
             Action::StepStart => vec![Effect::Workbench(ToWorker::StepStart), Effect::Focus],
             Action::GoBack => vec![Effect::Workbench(ToWorker::GoBack), Effect::Focus],
+            Action::AskWayBack => vec![Effect::Workbench(ToWorker::AskWayBack), Effect::Focus],
             Action::RecoverFiles => vec![Effect::Workbench(ToWorker::RecoverFiles), Effect::Focus],
             Action::Hint => {
                 let mut effects =
                     and(reveal(shared, Part::Hint), Effect::Workbench(ToWorker::Hint));
                 effects.extend(keep_help(shared, Help::HINT));
                 effects
-            }
-            Action::Say(sentence) => {
-                speech::say(shared, &sentence);
-                Vec::new()
             }
             Action::Solution(step) => self.toggle_solution(shared, step),
             Action::ShowMe => {

@@ -123,7 +123,9 @@ pub(crate) fn LessonPane(props: &Props) -> Html {
                 } else if let Some(text) = article::text(&lesson.file) {
                     { Html::VRef(text) }
                 }
-                { for view.steps.iter().skip(lesson.page + 1).map(|step| later(props, step)) }
+                { for view.steps.iter().skip(lesson.page + 1).map(|step| {
+                    later(props, step, view.is_exam)
+                }) }
                 if lesson.page == 0 {
                     <p class="lz c-2 small private">{ text!(language => "page.simulated") }</p>
                 }
@@ -207,7 +209,17 @@ fn passed(props: &Props, lesson: &LessonShown) -> Html {
     }
 }
 
-fn later(props: &Props, step: &StepView) -> Html {
+/// A later step's text would describe a lab that is not there yet. Only an exam, whose steps can be
+/// skipped, lets the student read ahead.
+fn later(props: &Props, step: &StepView, is_exam: bool) -> Html {
+    if !is_exam {
+        return html! {
+            <div class="step" key={step.id.clone()} data-step={step.id.clone()}
+                data-step-state="later">
+                <div class="ahead">{ coloured("c-3", "dash", 15) }<h2>{ &step.heading }</h2></div>
+            </div>
+        };
+    }
     html! {
         <details class="step" key={step.id.clone()} data-step={step.id.clone()}
             data-step-state="later">

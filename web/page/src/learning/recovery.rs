@@ -7,7 +7,7 @@ use locale::say;
 use wire::{LessonShown, Offer};
 use yew::prelude::*;
 
-/// The offer, or else the button for the files that the last recovery has taken away.
+/// The offer or its button, or else the button for the files that the last recovery has taken away.
 pub(super) fn recovery(
     context: &Context,
     lesson: &LessonShown,
@@ -18,6 +18,13 @@ pub(super) fn recovery(
         <div>
             if let Some(offer) = &lesson.offer {
                 { offered(context, offer, dispatch) }
+            } else if lesson.has_way_back {
+                <div class="way-back">
+                    <button type="button" class="btn s" data-ask-way-back=""
+                        onclick={send(dispatch, Action::AskWayBack)}>
+                        { icon("undo", 14) }{ say!(context.language => "page.ask-way-back") }
+                    </button>
+                </div>
             } else if !files.is_empty() && lesson.step().is_some() {
                 <div class="way-back">
                     <button type="button" class="btn s" data-recover-files=""

@@ -3,7 +3,7 @@
 //! The panes have no live regions, because Orca says a region with marked words several times and
 //! in pieces. Their news goes into the page's one region as plain text.
 
-use super::checks::{is_due, listed};
+use super::checks::is_due;
 use super::{coach, result};
 use crate::shared::{Screen, Shared};
 use lesson::format::markdown::plain_blocks;
@@ -32,7 +32,7 @@ pub(super) fn follow(shared: &mut Shared, before: &Frame) {
 }
 
 /// Says a sentence without the marks of its code.
-pub(super) fn say(shared: &mut Shared, sentence: &str) {
+fn say(shared: &mut Shared, sentence: &str) {
     if !sentence.is_empty() {
         shared.announce(sentence.replace('`', ""));
     }
@@ -74,6 +74,7 @@ fn remarks(language: Language, frame: &Frame) -> Vec<String> {
     } else if let Some(step) = lesson.step() {
         all.push(result::spoken(language, step, &lesson.view));
     }
+    all.extend(lesson.has_way_back.then(|| say!(language => "page.ask-way-back")));
     all.extend(lesson.offer.as_ref().map(|offer| offer.text.clone()));
     all
 }
@@ -81,7 +82,7 @@ fn remarks(language: Language, frame: &Frame) -> Vec<String> {
 /// The lines that are met, are broken or only need time, and the answers that are not accepted.
 fn verdicts(language: Language, lesson: &LessonShown, step: &StepView) -> Vec<String> {
     let mut all = Vec::new();
-    for line in listed(step) {
+    for line in step.listed() {
         match line.state {
             State::Met => all.push([text!(language => "page.met"), &line.text].concat()),
             State::Broken => all.push([text!(language => "page.broken"), &line.text].concat()),

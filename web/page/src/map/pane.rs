@@ -207,7 +207,8 @@ fn head(props: &Props) -> Html {
                 Mode::Browser => text!(language => "page.browser"),
                 Mode::Map | Mode::Table => text!(language => "page.map"),
             } }</h2>
-            <Services {language} picture={props.picture.clone()} choice={props.choice.clone()}
+            <Services {language} shows_belief={props.demo.is_none()}
+                picture={props.picture.clone()} choice={props.choice.clone()}
                 dispatch={props.dispatch.clone()} />
             if props.can_explain { { player::button(language, &props.dispatch) } }
             if props.tools.has(Tool::Faults) {

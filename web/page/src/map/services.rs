@@ -23,6 +23,8 @@ pub(super) struct Props {
     pub(super) language: Language,
     pub(super) picture: Rc<Picture>,
     pub(super) choice: Option<Choice>,
+    /// Whether the managers' own count is shown where it differs.
+    pub(super) shows_belief: bool,
     pub(super) dispatch: Callback<Action>,
 }
 
@@ -40,7 +42,7 @@ pub(super) fn Services(props: &Props) -> Html {
     let (mut texts, mut lengths) = (Vec::new(), Vec::new());
     for service in &all {
         let name = shorten(&service.name, &names, LONGEST_NAME);
-        let words = format!("{name} {}", count(language, picture, service));
+        let words = format!("{name} {}", count(language, picture, service, props.shows_belief));
         lengths
             .push(words.chars().count() + BESIDE_WORDS + usize::from(service.troubled) * WARNING);
         texts.push(words);
@@ -80,11 +82,19 @@ pub(super) fn Services(props: &Props) -> Html {
 }
 
 /// `2/3`, with what else there is to say of a service.
-pub(super) fn count(language: Language, picture: &Picture, service: &ServiceRow) -> String {
+pub(super) fn count(
+    language: Language,
+    picture: &Picture,
+    service: &ServiceRow,
+    shows_belief: bool,
+) -> String {
     let ServiceRow { running, desired, counted, update, swarm, .. } = service;
     let mut words = vec![format!("{running}/{desired}")];
     words.extend((!matches!(*update, "" | "completed")).then(|| (*update).to_owned()));
-    words.extend((counted != running).then(|| say!(language => "page.counted", count = counted)));
+    words.extend(
+        (shows_belief && counted != running)
+            .then(|| say!(language => "page.counted", count = counted)),
+    );
     words.extend(picture.has_several_swarms.then(|| format!("(swarm {})", swarm + 1)));
     words.join(" ")
 }

@@ -43,13 +43,13 @@ async fn the_map_shows_what_runs_where_the_managers_believe_otherwise() {
     assert_eq!([count("[data-task-state=running]"), count("[data-gone]")], [5, 0]);
     run("desligar worker1").await;
     read("[data-machine=worker1] [data-gone]", "caiu").await;
-    read("[data-about=ghosts]", "O gerente ainda acha que está no ar").await;
+    read("[data-about=ghosts]", "O swarm ainda não notou a queda de worker1").await;
 
     // The line of the quorum counts the managers that hear each other.
     run("desligar manager2").await;
-    read("[data-raft]", "2 de 3 gerentes no ar, precisa de 2").await;
+    read("[data-raft]", "Há maioria: 2 de 3 gerentes.").await;
     run("ligar manager2; cortar manager1").await;
-    read("[data-raft]", "manager2, manager3 | manager1").await;
+    read("[data-raft]", "O manager1 ficou isolado.").await;
     read("[data-machine=manager1] .minority", "sem maioria").await;
     press("[data-explain]").await;
     see(".player .is-leader").await;

@@ -4,7 +4,6 @@ mod course;
 mod demo;
 mod diagnoses;
 mod election;
-mod leads;
 mod meanings;
 pub(crate) mod narrator;
 mod offers;

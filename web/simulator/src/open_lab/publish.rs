@@ -57,10 +57,7 @@ impl OpenLab {
             Rc::new(view.clone())
         };
         // The reason of an unmet line tells the cluster's present state.
-        let explains = old.lesson.as_ref().is_some_and(|lesson| {
-            !lesson.message.is_empty()
-                || lesson.leads.iter().any(|(_, lead)| matches!(lead, wire::Lead::Reason(_)))
-        });
+        let explains = old.lesson.as_ref().is_some_and(|lesson| !lesson.message.is_empty());
         let store = |view: &lab::View| view.swarm.as_ref().map(|swarm| swarm.store_index);
         let has_view_changed = !Rc::ptr_eq(&view, &old.view);
         let has_lesson_changed = !fleeting.is_lesson_shown

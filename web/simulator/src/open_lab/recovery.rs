@@ -8,6 +8,7 @@ use super::OpenLab;
 use super::show::Showing;
 use crate::host;
 use lesson::StepView;
+use lesson::playthrough::Recovery;
 use lesson::script::transcript::{Action, Verb};
 use wire::{FromWorker, Keep, Offer, SolutionState, Todo};
 
@@ -41,15 +42,20 @@ impl OpenLab {
             return None;
         }
         let slice_ms = if self.history.is_search_urgent() { URGENT_SLICE_MS } else { SLICE_MS };
-        let due = self.due_command();
+        let is_guiding = self.history.is_trying_due_command();
         // A new highlight does not wait for the rest of the search.
-        while self.history.search_on() && self.due_command() == due {
+        while self.history.search_on() && self.history.is_trying_due_command() == is_guiding {
             if host::milliseconds() - start > slice_ms && self.history.is_searching() {
                 return Some(FromWorker::Searching);
             }
         }
         self.fleeting().is_lesson_shown = false;
         None
+    }
+
+    pub(crate) fn ask_way_back(&mut self) {
+        self.history.ask_for_help();
+        self.fleeting().is_lesson_shown = false;
     }
 
     pub(crate) fn go_back(&mut self) {
@@ -80,12 +86,11 @@ impl OpenLab {
             None => SolutionState::Fails,
         }
     }
+}
 
-    pub(super) fn offered_recovery(&self) -> Option<Offer> {
-        let recovery = self.history.recovery()?;
-        let repair = recovery.repair().iter().filter_map(todo).collect();
-        Some(Offer { text: recovery.text, repair, button: recovery.button })
-    }
+pub(super) fn offer(recovery: &Recovery) -> Offer {
+    let repair = recovery.repair().iter().filter_map(todo).collect();
+    Offer { text: recovery.text.clone(), repair, button: recovery.button.clone() }
 }
 
 /// A repair has a verb only where no terminal works.

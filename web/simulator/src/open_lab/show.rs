@@ -124,6 +124,7 @@ pub(super) fn takes_over(order: &ToWorker) -> bool {
             | ToWorker::SkipStep
             | ToWorker::StepStart
             | ToWorker::GoBack
+            | ToWorker::AskWayBack
             | ToWorker::RecoverFiles
             | ToWorker::Undo
             | ToWorker::Redo

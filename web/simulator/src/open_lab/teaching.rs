@@ -2,15 +2,16 @@
 //! still needs. None of it is kept with a work.
 
 use super::watcher::{Transient, Watcher};
-use super::{OpenLab, leads, subjects};
+use super::{OpenLab, recovery, subjects};
 use crate::host;
 use lesson::explanations::waiting::hang;
 use lesson::format::markdown::blocks;
-use lesson::{Forecast, Message, MessageFrom, Player};
+use lesson::playthrough::{Guidance, NextAction};
+use lesson::{Forecast, MessageFrom, Player};
 use locale::{Language, say};
 use support::Rc;
 use web_common::steps;
-use wire::{FromWorker, LessonShown, MarkKind};
+use wire::{FromWorker, LessonShown};
 
 /// Real milliseconds of a picture that may go into looking ahead.
 const FORECAST_MS: f64 = 3.0;
@@ -80,13 +81,6 @@ impl OpenLab {
         shown.step().is_some_and(|step| steps::solution(step, &fill) != shown.solution)
     }
 
-    /// See [`lesson::History::due_command`]. After a slip, nothing is due until a copy has tried
-    /// it.
-    pub(super) fn due_command(&self) -> Option<usize> {
-        let is_in_doubt = self.history.has_strayed() && self.history.is_trying_due_command();
-        self.history.due_command().filter(|_| !is_in_doubt || !self.wants_to_search())
-    }
-
     pub(crate) fn lesson(&self) -> Option<Rc<LessonShown>> {
         let player = self.player()?;
         let Watcher { annals, fleeting, .. } = self.watcher();
@@ -96,13 +90,18 @@ impl OpenLab {
         let open = page == view.current;
         let open_step = view.steps.get_mut(page).filter(|_| open);
         let solution_state = open_step.map(|step| self.fit_solution(step)).unwrap_or_default();
-        let hidden = [fleeting.unmeant, annals.noted, self.history.objection_to_repair()];
-        let is_due = |message: &&Message| open && !hidden.contains(&Some(message.number));
-        let message = view.message.as_ref().filter(is_due);
+        // The demonstration has its own sentence and button, and its fault was no attempt.
+        let is_about_answer = |number| fleeting.asked.as_ref().is_some_and(|it| it.1 == number);
+        let of_demo = annals.demo.as_ref().map(|_| player.last_said());
+        let of_demo = of_demo.filter(|number| !is_about_answer(*number));
+        let unread = [fleeting.unmeant, annals.noted, of_demo].into_iter().flatten();
+        let unread = Vec::from_iter(unread);
+        let guidance =
+            if open { self.history.guidance_without(&unread) } else { Guidance::default() };
+        let message = guidance.message.as_ref();
         let asked = fleeting.asked.clone().filter(|it| Some(it.1) == message.map(|m| m.number));
-        let begun = self.playthrough().passed_at().last().copied().unwrap_or_default();
         let step = view.steps.get(page);
-        let guided = step.zip(if open { self.due_command() } else { Some(0) });
+        let guided = step.zip(if open { guidance.command() } else { Some(0) });
         let due_part = guided.and_then(|(step, command)| steps::due_part(step, command));
         let fill = |text: &str| player.fill(text, self.workbench());
         let solution = step.map(|s| steps::solution(s, &fill)).unwrap_or_default();
@@ -115,10 +114,6 @@ impl OpenLab {
             let language = Language::of(&player.lesson().lang);
             said = format!("{said}\n\n{}", say!(language => "way-back.searching"));
         }
-        let commands = [MarkKind::Command, MarkKind::Failed];
-        let has_tried = annals.marks.iter().any(|it| it.at >= begun && commands.contains(&it.kind));
-        let leads =
-            step.filter(|_| open).map(|step| leads::of(player, self.workbench(), step, has_tried));
         Some(Rc::new(LessonShown {
             has_traffic: steps::has_traffic(player.lesson()),
             file: self.source.file.clone(),
@@ -127,10 +122,10 @@ impl OpenLab {
             page,
             message: blocks(&said),
             solution_state,
-            offer: self.offered_recovery().filter(|_| open),
+            offer: guidance.recovery().map(recovery::offer),
+            has_way_back: guidance.action == Some(NextAction::AskForRecovery),
             left_files: self.history.left_files().iter().map(|file| file.path.clone()).collect(),
             due: forecast.map(|forecast| forecast.met().to_vec()).unwrap_or_default(),
-            leads: leads.unwrap_or_default(),
             showing: self.show.is_some(),
             student: record.student.clone().filter(|_| view.is_exam).map(|it| it.name),
             deadline: record.begun.zip(view.limit).map(|(at, limit)| at.after(limit).time()),

@@ -128,11 +128,14 @@ impl Watcher {
         }
     }
 
-    /// A command that only looks gets no mark.
+    /// A command that only looks gets no mark. One inside a script is marked as the line that was
+    /// typed, since the student may have to find out what the script did.
     pub(super) fn mark_commands(&mut self, finished: &[Finished]) {
         for command in finished.iter().filter(|command| !command.from_map) {
+            let is_typed = command.words.first().is_some_and(|word| command.line.contains(word));
             if command.changes_state || changes_host(&command.words) {
-                self.mark_on_strip(command.started, EventKind::Command, command.text());
+                let label = if is_typed { command.text() } else { command.line.clone() };
+                self.mark_on_strip(command.started, EventKind::Command, label);
             } else if terminal::is_fault(&command.words) && !command.failed() {
                 self.mark_on_strip(command.started, EventKind::Fault, command.text());
             }

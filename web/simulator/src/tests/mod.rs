@@ -6,7 +6,6 @@ mod demo;
 mod diagnoses;
 mod hour;
 mod large_input;
-mod leads;
 mod links;
 mod marked_rows;
 mod narration;

@@ -3,7 +3,7 @@
 use super::student::Student;
 use super::{in_terminal, input, root};
 use rayon::prelude::*;
-use runner::attempts::{Played, run_lines};
+use runner::attempts::{Played, Search, run_lines};
 use serde_json::{Value, json};
 
 fn played(line: &str) -> Student {
@@ -37,7 +37,8 @@ fn an_offer_leads_out_where_a_rule_was_deleted() {
 fn as_json(inputs: &Value) -> Value {
     let line = json!({"lesson": "conflito-de-porta", "step": "troque", "do": inputs}).to_string();
     let (lessons, mut out) = (root().join("lessons"), Vec::new());
-    run_lines(&mut out, true, &lessons, &lessons, [(1, line.as_str())].into_iter()).unwrap();
+    run_lines(&mut out, true, Search::Always, &lessons, &lessons, [(1, line.as_str())].into_iter())
+        .unwrap();
     serde_json::from_slice(&out).unwrap()
 }
 

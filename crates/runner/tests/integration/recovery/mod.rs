@@ -10,6 +10,7 @@ mod mends;
 mod messes;
 mod right_ways;
 mod rules;
+mod screen;
 mod sequels;
 mod student;
 mod trusting;

@@ -1,7 +1,7 @@
 //! When a recovery is offered and when it is not, in a lesson of files, which costs little.
 
 use api::SECOND_US;
-use lesson::playthrough::Way;
+use lesson::playthrough::{Guidance, NextAction, Way};
 use lesson::script::transcript::Action;
 use lesson::work::UserInput;
 use lesson::{Forecast, History, Lesson, Playthrough, Script};
@@ -111,7 +111,7 @@ fn no_rule_objects_to_a_repair_that_was_offered() {
         enter(&mut history, &["ligar node2"]);
         let last = history.playthrough().player().messages().last().unwrap();
         assert_eq!(last.text, "Nada de ligar.");
-        assert_eq!(history.objection_to_repair(), has_asked.then_some(last.number));
+        assert_eq!(history.guidance().message.is_none(), has_asked);
     }
 }
 
@@ -254,7 +254,7 @@ fn a_terminal_has_the_offers_the_recovery_and_the_files() {
     let said = Vec::from_iter(said.split_whitespace()).join(" ").replace('`', "");
     let mut rest = said.as_str();
     for words in [
-        "este comando resolveu: root@node1 $ ligar node2",
+        "rode: root@node1 $ ligar node2",
         "refazer o passo 1. Voltar para antes de mv base a.nota no node1: digite voltar.",
         "Esta solução não funciona",
         "Arquivos recuperados: node1:/root/a.nota.",
@@ -294,16 +294,36 @@ fn a_red_line_brings_the_offer_unasked() {
     let guard = "step a\nkeep file[path == /root/base] exists\n";
     let mut history = begin(&text("").replace("step a\n", guard));
     enter(&mut history, &["rm base"]);
-    assert!(history.recovery().is_some() && history.objection_to_repair().is_none());
+    assert!(history.recovery().is_some() && history.guidance().message.is_some());
 }
 
 #[test]
 fn the_offer_replaces_advice_that_has_failed_on_a_copy() {
     let mut history = after(&["touch a.nota", "rm base"]);
     history.wait(30 * SECOND_US);
-    assert_eq!(history.objection_to_repair(), None);
+    let Guidance { message, action } = history.guidance();
+    assert!(message.is_some() && action == Some(NextAction::AskForRecovery));
     asked(&mut history);
-    assert_eq!(history.objection_to_repair(), Some(history.playthrough().player().last_said()));
+    assert!(history.guidance().message.is_none() && history.recovery().is_some());
+    assert_eq!(history.playthrough().record(), after(&["touch a.nota"]).playthrough().record());
+}
+
+#[test]
+fn a_message_that_names_a_repair_keeps_another_behind_a_button() {
+    let rule = "```feedback\nstep a\nwhen ran \"rm base\" -> A base sumiu. REPAIR\n```\n";
+    let shown = |repair: &str| {
+        let mut history = begin(
+            &(text("") + &rule.replace("REPAIR", repair))
+                .replace("$ touch a.nota", "$ cp base a.nota"),
+        );
+        enter(&mut history, &["rm base"]);
+        history
+    };
+    assert_eq!(shown("").recovery().unwrap().way, Way::Return);
+    let mut history = shown("Rode `touch base`.");
+    assert_eq!(history.guidance().action, Some(NextAction::AskForRecovery));
+    assert_eq!(asked(&mut history), Some(Way::Return));
+    assert_eq!(history.guidance().message.unwrap().text, "A base sumiu.");
 }
 
 #[test]

@@ -1,14 +1,16 @@
-//! A student who trusts the screen: after a slip in a guided step, they type only what is
-//! highlighted or offered.
+//! A student who trusts the screen. After two slips in a step, or after doing its work in another
+//! order, they do only what the screen names next.
 
+use super::screen::{Progress, advised, names_same_command};
 use super::student::Student;
 use super::{detours, read};
 use lesson::checks::condition::Kind;
 use lesson::checks::facts::facts;
-use lesson::playthrough::Recovery;
+use lesson::playthrough::{Guidance, NextAction, Recovery};
 use lesson::script::transcript::{Action, Entry, Transcript, Verb};
 use lesson::{History, Playthrough, Script, Step};
 use rayon::prelude::*;
+use std::collections::BTreeSet;
 
 const HOUR: &str = "servicos-em-uma-hora.md";
 /// A student who needs more turns than this goes in circles.
@@ -37,6 +39,20 @@ struct Reader {
     work: Vec<Vec<Entry>>,
     /// Whether that is only answers and waits.
     is_wholly_guided: bool,
+    start: Progress,
+    /// The commands that take progress away also from a student who makes no slip.
+    costly: BTreeSet<usize>,
+    /// The advice that was typed already.
+    followed: Vec<String>,
+    /// The machine of the last slip.
+    machine: String,
+}
+
+/// What came of a look at the screen.
+enum Turn {
+    Typed,
+    Recovered,
+    NothingShown,
 }
 
 fn is_command(shown: &Action, solved: &Action) -> bool {
@@ -72,7 +88,17 @@ impl Reader {
         let is_wait =
             |it: &Entry| matches!(it.action, Action::Verb(Verb::Wait { .. } | Verb::Settle));
         let is_wholly_guided = work.iter().flatten().all(|it| is_answer(it) || is_wait(it));
-        Self { student, step: start.player().current(), commands, work, is_wholly_guided }
+        Self {
+            step: start.player().current(),
+            start: Progress::of(&student),
+            machine: start.workbench().view().machines[0].name.clone(),
+            student,
+            commands,
+            work,
+            is_wholly_guided,
+            costly: BTreeSet::new(),
+            followed: Vec::new(),
+        }
     }
 
     fn has_passed(&self) -> bool {
@@ -80,17 +106,16 @@ impl Reader {
     }
 
     /// Gives the lab the time that it has between two keys.
-    fn highlight(&mut self) -> Option<usize> {
+    fn guidance(&mut self) -> Guidance {
         let history = &mut self.student.history;
         while (history.is_trying_due_command() || history.is_search_urgent()) && history.search_on()
         {
         }
-        history.due_command()
+        history.guidance()
     }
 
-    fn offer(&self) -> Option<Recovery> {
-        let offer = self.student.history.recovery();
-        offer.filter(|offer| offer.blocked.is_none_or(|blocked| blocked == self.step))
+    fn highlight(&mut self) -> Option<usize> {
+        self.guidance().command()
     }
 
     /// Does once what precedes a command. An answer is given whenever it is due.
@@ -110,12 +135,15 @@ impl Reader {
         }
     }
 
-    fn type_command(&mut self, command: usize) {
+    /// Gives the ticks and the objects that the command has taken away.
+    fn type_command(&mut self, command: usize) -> Vec<String> {
         self.work_before(command);
+        let before = Progress::of(&self.student);
         if !self.has_passed() {
             self.student.carry_out(&self.commands[command].clone());
             self.student.pause();
         }
+        before.lost_in(&self.student, &self.start)
     }
 
     /// Types the first commands of the text, each of which must be highlighted in its turn.
@@ -128,41 +156,155 @@ impl Reader {
             if highlight != Some(command) {
                 return Err(format!("without a slip, {highlight:?} is due instead of {command}"));
             }
-            self.type_command(command);
+            if !self.type_command(command).is_empty() {
+                self.costly.insert(command);
+            }
         }
         Ok(())
     }
 
-    /// Does only what is highlighted or offered, until the step passes.
+    /// Does what the screen names next, if that agrees with its message and hides no cost.
+    fn take_turn(&mut self) -> Result<Turn, String> {
+        let Guidance { message, action } = self.guidance();
+        let message = message.map(|message| message.text).unwrap_or_default();
+        let advice = advised(&message, &self.student.diary);
+        let disagrees = |lines: &[String]| {
+            let is_named = |advice| lines.iter().any(|line| names_same_command(advice, line));
+            advice.first().is_some_and(|advice| !is_named(advice))
+        };
+        match action {
+            Some(NextAction::Command(command)) if command < self.commands.len() => {
+                let (_, line) = self.filled(command);
+                let is_look = !super::screen::is_change(&line);
+                if !is_look && disagrees(std::slice::from_ref(&line)) {
+                    return Err(format!("`{line}` is highlighted beside: {message}"));
+                }
+                let lost = self.type_command(command);
+                if !is_look && !lost.is_empty() && !self.costly.contains(&command) {
+                    return Err(format!("the highlighted `{line}` has taken away {lost:?}"));
+                }
+                Ok(Turn::Typed)
+            }
+            Some(NextAction::Recover(offer)) => {
+                let lines = Vec::from_iter(offer.repair().iter().map(|it| format!("{it:?}")));
+                if disagrees(&lines) {
+                    return Err(format!("{lines:?} are offered beside: {message}"));
+                }
+                self.recover(offer)
+            }
+            Some(NextAction::AskForRecovery) => {
+                self.student.diary.push(format!("asks for the way back after: {message}"));
+                self.student.history.ask_for_help();
+                match self.guidance().action {
+                    Some(NextAction::Recover(offer)) => self.recover(offer),
+                    _ => Ok(Turn::Recovered),
+                }
+            }
+            Some(NextAction::Command(_)) | None => Ok(self.follow(advice)),
+        }
+    }
+
+    /// Types the commands of a message once, where the slip was made.
+    fn follow(&mut self, mut advice: Vec<String>) -> Turn {
+        advice.retain(|line| !self.followed.contains(line));
+        for line in &advice {
+            self.slip(&self.machine.clone(), line);
+        }
+        self.followed.extend(advice.iter().cloned());
+        if advice.is_empty() { Turn::NothingShown } else { Turn::Recovered }
+    }
+
+    fn recover(&mut self, offer: Recovery) -> Result<Turn, String> {
+        let (before, text) = (Progress::of(&self.student), offer.text.clone());
+        let is_repair = !offer.repair().is_empty();
+        self.student.follow(offer);
+        let mut unsaid = before.lost_in(&self.student, &self.start);
+        unsaid.retain(|lost| is_repair && !text.contains(lost));
+        if !unsaid.is_empty() {
+            return Err(format!("the repair has taken away {unsaid:?} after: {text}"));
+        }
+        self.student.reach(self.step);
+        Ok(Turn::Recovered)
+    }
+
+    /// Follows the screen until the step passes.
     fn trust(&mut self) -> Result<(), String> {
         let (mut has_typed, mut has_waited) = (false, false);
         for _ in 0..MAX_TURNS {
-            let highlight = self.highlight().filter(|command| *command < self.commands.len());
+            let offers = self.student.offers.len();
             if self.has_passed() {
                 return Ok(());
             }
-            if let Some(offer) = self.offer() {
-                if has_typed && self.is_wholly_guided {
-                    return Err(format!("a highlight has led to the offer: {}", offer.text));
+            match self.take_turn()? {
+                Turn::NothingShown if has_waited => return self.finish_alone(),
+                Turn::NothingShown => {
+                    self.work_before(self.commands.len());
+                    self.student.wait_for(self.step);
+                    has_waited = true;
+                    continue;
                 }
-                self.student.follow(offer);
-                self.student.reach(self.step);
-            } else if let Some(command) = highlight {
-                self.type_command(command);
-                has_typed = true;
-            } else if !has_waited {
-                self.work_before(self.commands.len());
-                self.student.wait_for(self.step);
-                has_waited = true;
-                continue;
-            } else {
-                break;
+                Turn::Typed => has_typed = true,
+                Turn::Recovered => {}
             }
+            let blocked = self.student.offers.get(offers).and_then(|offer| offer.blocked);
+            if has_typed && self.is_wholly_guided && blocked == Some(self.step) {
+                return Err("a highlight has led to a dead end".into());
+            }
+            has_typed &= self.student.offers.len() == offers && self.followed.is_empty();
             has_waited = false;
         }
-        // Work that the text leaves to the student may have to be done again, with the solution.
-        let is_done = !self.is_wholly_guided && self.student.reach(self.step + 1);
-        if is_done { Ok(()) } else { Err("the step does not pass".into()) }
+        Err("the screen leads in circles".into())
+    }
+
+    /// The screen names nothing, so the step must be no dead end, and the solution must pass it.
+    fn finish_alone(&mut self) -> Result<(), String> {
+        self.student.history.ask_for_help();
+        if let Some(NextAction::Recover(offer)) = self.guidance().action
+            && offer.blocked == Some(self.step)
+        {
+            return Err(format!("a dead end has no offer until help is asked: {}", offer.text));
+        }
+        self.student.reach(self.step + 1).then_some(()).ok_or("the step does not pass".into())
+    }
+
+    /// Plays the solution with one change postponed, which leaves a partial repair behind.
+    fn work_out_of_order(&mut self) -> Option<()> {
+        let mut entries = self.student.player().step()?.solutions[0].entries.clone();
+        let changes = (0..entries.len()).filter(|place| match &entries[*place].action {
+            Action::Command { text, .. } => super::screen::is_change(text),
+            Action::Answer { .. } | Action::Verb(_) => false,
+        });
+        let mut changes = Vec::from_iter(changes);
+        changes.pop();
+        let postponed = entries.remove(self.student.choose(changes)?);
+        entries.push(postponed);
+        for Entry { action, .. } in entries {
+            if !self.has_passed() {
+                self.student.carry_out(&action);
+                self.student.history.wait(3 * api::SECOND_US);
+            }
+        }
+        self.student.pause();
+        Some(())
+    }
+
+    /// Makes a slip, follows the screen for a while, and makes any other.
+    fn slip_twice(&mut self, first: Slip, due: usize) -> Option<Result<(), String>> {
+        first(self, due)?;
+        for _ in 0..self.student.roll(3) {
+            if !self.has_passed()
+                && let Err(failure) = self.take_turn()
+            {
+                return Some(Err(failure));
+            }
+        }
+        if self.student.player().current() == self.step {
+            let (title, second) = SLIPS[self.student.roll(SLIPS.len())];
+            let due = self.highlight().unwrap_or(due).min(self.commands.len() - 1);
+            self.student.diary.push(title.into());
+            second(self, due);
+        }
+        Some(self.trust())
     }
 
     fn filled(&self, command: usize) -> (String, String) {
@@ -172,6 +314,7 @@ impl Reader {
     }
 
     fn slip(&mut self, machine: &str, text: &str) {
+        machine.clone_into(&mut self.machine);
         self.student.carry_out(&Action::Command { machine: machine.into(), text: text.into() });
         self.student.pause();
     }
@@ -212,8 +355,8 @@ fn removed_object(reader: &mut Reader, _: usize) -> Option<()> {
     Some(())
 }
 
-/// The lab at the beginning of each step whose text has commands.
-fn guided_steps(file: &str, last: usize) -> Vec<Playthrough> {
+/// The lab at the beginning of each step.
+fn step_starts(file: &str, last: usize) -> Vec<Playthrough> {
     let lesson = read(file);
     let mut student = Student::new(History::new(Playthrough::new(&lesson, 1)), 1);
     let mut starts = Vec::new();
@@ -221,9 +364,7 @@ fn guided_steps(file: &str, last: usize) -> Vec<Playthrough> {
         if student.player().current() != place || lesson.is_exam() {
             continue;
         }
-        if !step.console.entries.is_empty() {
-            starts.push(student.history.playthrough().clone());
-        }
+        starts.push(student.history.playthrough().clone());
         if place < last {
             student.solve(&step.solutions[0]);
         }
@@ -234,7 +375,7 @@ fn guided_steps(file: &str, last: usize) -> Vec<Playthrough> {
 #[derive(Default)]
 struct Tally {
     steps: usize,
-    slips: usize,
+    runs: usize,
     repaired: usize,
     rewound: usize,
     failures: String,
@@ -242,6 +383,11 @@ struct Tally {
 
 impl Tally {
     fn note(&mut self, title: &str, reader: &Reader, result: Result<(), String>) {
+        let offers = &reader.student.offers;
+        let has_rewound = offers.iter().any(|offer| offer.repair().is_empty());
+        self.runs += 1;
+        self.rewound += usize::from(has_rewound);
+        self.repaired += usize::from(!offers.is_empty() && !has_rewound);
         let Err(failure) = result else { return };
         let (id, step) = (&reader.student.player().lesson().id, reader.step + 1);
         let diary = reader.student.diary.join("\n  ");
@@ -251,54 +397,61 @@ impl Tally {
 
 fn play_lesson(file: &str) -> Tally {
     let mut tally = Tally::default();
-    for start in guided_steps(file, usize::MAX - 1) {
+    for start in step_starts(file, usize::MAX - 1) {
         let seed = support::fnv(format!("{file} {}", start.player().current()).as_bytes());
         let seed = seed ^ test_support::sweep::Sweep::asked().seed as u64;
         let mut careful = Reader::new(&start, seed);
-        let result = careful.read_up_to(careful.commands.len()).and_then(|()| careful.trust());
         tally.steps += 1;
-        tally.note("no slip", &careful, result);
-        for (number, (title, slip)) in (1..).zip(SLIPS) {
-            let mut reader = Reader::new(&start, seed ^ number);
+        if !careful.commands.is_empty() {
+            let result = careful.read_up_to(careful.commands.len()).and_then(|()| careful.trust());
+            tally.note("no slip", &careful, result);
+        }
+        let new_reader = |number| Reader {
+            costly: careful.costly.clone(),
+            ..Reader::new(&start, seed ^ number)
+        };
+        let mut hasty = new_reader(0);
+        if hasty.work_out_of_order().is_some() {
+            // The work that the text describes in words was done, and is not done twice.
+            hasty.work.iter_mut().for_each(|entries| entries.retain(is_answer));
+            hasty.is_wholly_guided = false;
+            let result = hasty.trust();
+            tally.note("out of order", &hasty, result);
+        }
+        for (number, (title, slip)) in (1..).zip(SLIPS).filter(|_| !careful.commands.is_empty()) {
+            let mut reader = new_reader(number);
             let due = reader.student.roll(reader.commands.len());
             if reader.read_up_to(due).is_err() || reader.has_passed() {
                 continue;
             }
             reader.student.diary.push(title.into());
-            if slip(&mut reader, due).is_none() {
-                continue;
+            if let Some(result) = reader.slip_twice(slip, due) {
+                tally.note(title, &reader, result);
             }
-            let result = reader.trust();
-            tally.note(title, &reader, result);
-            let offers = &reader.student.offers;
-            let has_rewound = offers.iter().any(|offer| offer.repair().is_empty());
-            tally.slips += 1;
-            tally.rewound += usize::from(has_rewound);
-            tally.repaired += usize::from(!offers.is_empty() && !has_rewound);
         }
     }
     tally
 }
 
 #[test]
-fn the_highlight_and_the_offers_finish_each_guided_step_after_a_slip() {
+fn the_next_action_finishes_each_step_after_two_slips_and_undoes_no_progress() {
     let files = test_support::sweep::named(1, course::lessons().map(|(file, _)| file), |file| file);
     let tallies: Vec<Tally> = files.into_par_iter().map(play_lesson).collect();
     let sum = |count: fn(&Tally) -> usize| tallies.iter().map(count).sum::<usize>();
     println!(
-        "{} guided steps, {} slips: {} needed a repair, and in {} a rewind was the only offer",
+        "{} steps, {} runs: {} needed a repair, and in {} a rewind was the only offer",
         sum(|it| it.steps),
-        sum(|it| it.slips),
+        sum(|it| it.runs),
         sum(|it| it.repaired),
         sum(|it| it.rewound),
     );
     let failures = String::from_iter(tallies.iter().map(|tally| tally.failures.as_str()));
-    assert!(sum(|it| it.slips) > 0 && failures.is_empty(), "{failures}");
+    assert!(sum(|it| it.runs) > 0 && failures.is_empty(), "{failures}");
 }
 
 #[test]
-fn the_hour_neither_skips_the_backup_nor_destroys_the_quorum() {
-    let starts = guided_steps(HOUR, 11);
+fn the_hour_keeps_the_backup_the_quorum_and_the_repair() {
+    let starts = step_starts(HOUR, 20);
     let at = |id: &str| {
         let start = starts.iter().find(|start| start.player().step().unwrap().check.id == id);
         Reader::new(start.unwrap(), 1)
@@ -315,7 +468,24 @@ fn the_hour_neither_skips_the_backup_nor_destroys_the_quorum() {
     election.work_before(0);
     election.slip("node5", "docker swarm leave --force");
     assert_eq!(election.highlight(), None);
-    let offer = election.offer().unwrap();
-    assert!(offer.text.contains("node5") && offer.button.contains("node5"), "{offer:?}");
+    let offer = election.student.history.recovery().unwrap();
+    assert!(offer.button.contains("node5"), "{offer:?}");
     assert_eq!(election.trust(), Ok(()));
+
+    let mut managers = at("mais-gerentes");
+    managers.slip("node5", "docker swarm join --token {worker_token} 192.168.0.13:2377");
+    managers.slip("node1", "docker node promote node5");
+    assert_eq!(managers.highlight(), Some(2), "node5 cannot join twice");
+
+    let mut repair = at("conserto");
+    for line in [
+        "sh colega.sh",
+        "docker node update --availability active node2",
+        "docker service scale site=4",
+        "docker node update --availability active node3",
+        "docker node promote node5",
+    ] {
+        repair.slip("node1", line);
+        assert_ne!(repair.highlight(), Some(0), "the script is highlighted after {line}");
+    }
 }

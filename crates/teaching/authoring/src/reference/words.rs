@@ -46,6 +46,7 @@ const CHECK: &[Word] = &[
     ("then", r#"then ran "docker service ls*""#, text!("reference.check.then")),
     ("within", "within 60s service web replicas == 3/3", text!("reference.check.within")),
     ("stable", "stable 10s service web replicas == 3/3", text!("reference.check.stable")),
+    ("quiet", "quiet within 60s swarm reachable == 3", text!("reference.check.quiet")),
     ("keep", "keep service web exists", text!("reference.check.keep")),
     ("never", "never swarm quorum == lost", text!("reference.check.never")),
     ("during", "during update web http GET any:8080 == 200", text!("reference.check.during")),

@@ -317,6 +317,7 @@ fn validate_checks(
         }
     }
     held_all_along(step, player, run, found);
+    early_ticks(step, player, run, found);
 }
 
 /// Plays a solution, and gives it back if it passes.
@@ -416,6 +417,19 @@ fn held_all_along(step: &Step, start: &Player, run: &Run, found: &mut Findings) 
             let message = say!("proof.idle-within");
             let help = say!("proof.idle-within.help");
             found.warn(line.place, "W216", message, help);
+        }
+    }
+}
+
+/// A line that holds at the start and that the solution opens is ticked for another reason than
+/// its label gives.
+fn early_ticks(step: &Step, start: &Player, run: &Run, found: &mut Findings) {
+    let open_at_start = start.open_lines();
+    for place in run.seen.alone.opened.iter().filter(|place| !open_at_start.contains(place)) {
+        let line = &step.check.lines[*place];
+        let is_listed = line.label.as_deref() != Some("") && !line.mode.quiet;
+        if is_listed && !line.mode.keep && !line.mode.never {
+            found.warn(line.place, "W223", say!("proof.early-tick"), say!("proof.early-tick.help"));
         }
     }
 }

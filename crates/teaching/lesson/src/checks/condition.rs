@@ -40,7 +40,7 @@ pub struct Line {
     pub source: String,
     /// Starts when everything above is met.
     pub then: bool,
-    /// `keep`, `never`, `within`, `stable`.
+    /// `keep`, `never`, `quiet`, `within`, `stable`.
     pub mode: Mode,
     /// The condition must go on holding while this happens in a copy of the lab.
     pub during: Option<During>,
@@ -95,6 +95,8 @@ pub struct Mode {
     pub keep: bool,
     /// Must never become true.
     pub never: bool,
+    /// The list shows the line only when nothing else is left to do.
+    pub quiet: bool,
     /// Patience in milliseconds before the explanation speaks.
     pub within_ms: Option<u64>,
     /// Must hold unbroken for so many milliseconds.

@@ -111,6 +111,10 @@ impl Player {
         self.judge.current
     }
 
+    pub(crate) const fn step_began(&self) -> Timestamp {
+        self.judge.began
+    }
+
     /// The current step.
     #[must_use]
     pub fn step(&self) -> Option<&Step> {
@@ -229,12 +233,6 @@ impl Player {
         self.coach.timer.next()
     }
 
-    /// Like the reason of [`Self::line`], in the sentences that a student reads.
-    #[must_use]
-    pub fn told_reason(&self, index: usize, world: &dyn Environment) -> Option<Reason> {
-        self.coach.reason_on_request(&self.judge, index, world)
-    }
-
     /// Whether a message, or one after it, tells what is wrong and not only what is still open.
     #[must_use]
     pub fn has_named_cause_since(&self, message: &Message) -> bool {
@@ -277,6 +275,15 @@ impl Player {
     /// The message that a page shows.
     pub(crate) fn standing(&self, world: &dyn Environment) -> Option<Message> {
         self.coach.standing(&self.judge, world)
+    }
+
+    /// Whether the standing message names a cause, and not only a line that is still open.
+    pub(crate) fn has_named_cause(&self) -> bool {
+        self.coach.standing_cause().is_some()
+    }
+
+    pub(crate) fn has_message(&self) -> bool {
+        self.coach.standing_with_ground().is_some()
     }
 
     /// The open line that the standing message explains. A rule's message explains none.

@@ -4,7 +4,7 @@ use crate::checks::condition::{Condition, Line, Object, Reference, Select};
 use crate::checks::environment::Environment;
 use crate::checks::reference::fill;
 use crate::checks::subject::Subject;
-use crate::explanations::explain::{self, Look, UNKNOWN};
+use crate::explanations::explain::{self, Look, Reason, UNKNOWN};
 use crate::format::ask::Ask;
 use crate::format::lesson::{Lesson, Step};
 use crate::format::markdown::{Block, Inline};
@@ -78,6 +78,13 @@ pub struct StepView {
     pub done: String,
 }
 
+impl StepView {
+    /// The lines that the student's list has now.
+    pub fn listed(&self) -> impl Iterator<Item = &CheckView> {
+        self.checks.iter().filter(|check| check.is_listed)
+    }
+}
+
 /// A guess beside its outcome, in the words of the question's choices.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Comparison {
@@ -98,6 +105,11 @@ pub struct CheckView {
     pub later: bool,
     /// The line only guards against a mishap: the learner has nothing to do for it.
     pub guard: bool,
+    /// The student's list has the line now. It has what the student must do, and a guard or a wait
+    /// only when that fails or is all that is left.
+    pub is_listed: bool,
+    /// The line judges the answer to a question.
+    pub is_answer: bool,
     /// The line is an aim, such as few commands: a step passes also when it is missed.
     pub aim: bool,
     /// A sentence.
@@ -157,6 +169,31 @@ impl Player {
         step < self.current() || step == self.current() && has_begun
     }
 
+    /// A tick that the student has not earned would look like progress, so a line that held at the
+    /// start is a guard too.
+    fn choose_listed(&self, checks: &mut [CheckView]) {
+        let is_open = |check: &CheckView| check.state != State::Met && !check.later;
+        for check in checks.iter_mut() {
+            let progress = &self.judge.lines[check.line];
+            if progress.held_at_start {
+                check.is_listed &= is_open(check) && progress.holds_since.is_none();
+            }
+            check.is_listed |= check.guard && check.state == State::Broken;
+        }
+        let has_work = checks.iter().any(|check| check.is_listed && !check.aim && is_open(check));
+        for check in checks.iter_mut().filter(|check| !has_work && !check.guard) {
+            check.is_listed |= is_open(check);
+        }
+    }
+
+    /// The labels of the open step's lines that the list shows with a tick, each with its place.
+    pub(crate) fn ticks(&self, world: &dyn Environment) -> Vec<(usize, String)> {
+        let scene = self.scene(world, 0);
+        let checks = self.step_view(self.current(), world, &|it| scene.look_up(it)).checks;
+        let ticked = checks.into_iter().filter(|it| it.is_listed && it.state == State::Met);
+        ticked.map(|check| (check.line, check.text)).collect()
+    }
+
     fn step_view(&self, index: usize, world: &dyn Environment, look: Look<'_>) -> StepView {
         let Some(step) = self.lesson().steps.get(index) else { return StepView::default() };
         let checks =
@@ -174,18 +211,13 @@ impl Player {
                 let later = line.is_some_and(|line| self.waits_for_others(k, line));
                 let is_early = line.is_some_and(|line| self.awaits_binding(line, world));
                 let state = if is_early && state == State::Met { State::Pending } else { state };
-                CheckView {
-                    line: k,
-                    later,
-                    guard: step.guards(k, self.is_challenge()),
-                    aim: step.check.lines.get(k).is_some_and(Line::is_par),
-                    text,
-                    state,
-                    message: reason.author,
-                    fact: reason.fact,
-                }
+                let Reason { author: message, fact } = reason;
+                CheckView { later, state, message, fact, ..step.line(k, text, self.is_challenge()) }
             });
-        let checks = checks.collect();
+        let mut checks = Vec::from_iter(checks);
+        if index == self.current() {
+            self.choose_listed(&mut checks);
+        }
         let filled = |text: &str| fill(text, look);
         let block = |block: &Block| fill_block(block, &filled);
         let compared = |ask: &Ask| {
@@ -244,12 +276,7 @@ impl Lesson {
         let nothing = |r: &Reference| unbound(&variables, r);
         let filled = |text: &str| fill(text, &nothing);
         let step = |step: &Step| {
-            let pending = |(line, text)| CheckView {
-                line,
-                guard: step.guards(line, challenge),
-                text,
-                ..CheckView::default()
-            };
+            let pending = |(line, text)| step.line(line, text, challenge);
             StepView {
                 checks: labels(step, Language::of(&self.lang), &nothing)
                     .into_iter()
@@ -287,12 +314,19 @@ impl LessonView {
 }
 
 impl Step {
-    /// The `never` lines of a challenge are its rules, and no guards.
-    fn guards(&self, line: usize, challenge: bool) -> bool {
-        self.check
-            .lines
-            .get(line)
-            .is_some_and(|line| line.mode.keep || (line.mode.never && !challenge))
+    /// A line before it is judged. The `never` lines of a challenge are its rules, and no guards.
+    fn line(&self, place: usize, text: String, is_challenge: bool) -> CheckView {
+        let line = &self.check.lines[place];
+        let guard = line.mode.keep || line.mode.never && !is_challenge;
+        CheckView {
+            line: place,
+            guard,
+            is_listed: !guard && !line.mode.quiet,
+            is_answer: line.judges_answer(),
+            aim: line.is_par(),
+            text,
+            ..CheckView::default()
+        }
     }
 
     /// The part of the view that does not depend on the player.

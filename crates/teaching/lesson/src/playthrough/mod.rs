@@ -3,7 +3,7 @@
 //! | type | job |
 //! |---|---|
 //! | [`Playthrough`] | takes acts, lets time pass, and says what [`Happened`] |
-//! | [`History`] | adds checkpoints, undo and branches, and finds a [`Recovery`] from a dead end |
+//! | [`History`] | adds checkpoints, undo and branches, and gives the student's [`Guidance`] |
 //! | [`Observer`] | keeps a program's own state in step with a history |
 //!
 //! **Invariant:** the player looks after each event and each input, and at instants that it names
@@ -12,6 +12,7 @@
 mod checkpoint;
 mod driver;
 pub(crate) mod forecast;
+mod guidance;
 mod guide;
 mod happened;
 mod history;
@@ -22,6 +23,7 @@ pub mod replay;
 mod trail;
 
 pub use checkpoint::Branch;
+pub use guidance::{Guidance, NextAction};
 pub use happened::{Cause, Happened};
 pub use history::History;
 pub use journal::{OpenCheck, StepJournal, TypedLine};

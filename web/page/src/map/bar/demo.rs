@@ -55,8 +55,11 @@ fn next_action(props: &Props, demo: &Demo) -> Option<Html> {
         DemoStage::Failing | DemoStage::Moving { .. } => return None,
         DemoStage::Recovered { .. } => {
             let (machine, text) = props.first_command.clone()?;
-            let label = html! { <><code>{ &text }</code>{ icon("enter", 14) }</> };
-            (Action::Page(Intent::Run { machine, text }), label)
+            let label = say!(props.language => "page.demo.look");
+            (
+                Action::Page(Intent::Run { machine, text }),
+                html! { <>{ label }{ icon("enter", 14) }</> },
+            )
         }
     };
     Some(html! {

@@ -65,17 +65,28 @@ fn caption(props: &Props, swarm: &SwarmView, up: u32) -> String {
     }
 }
 
-/// How many managers are up and how many are needed; in a split network, the managers of each side.
+/// Whether the managers have a majority, after the sides of a split network.
 fn quorum(language: Language, view: &View, swarm: &SwarmView) -> String {
-    let [up, all, needed] = [managers_up(view), swarm.members, swarm.quorum].map(|n| n.to_string());
-    let groups = manager_groups(view);
-    if groups.len() < 2 {
-        return say!(language => "page.quorum-of", up, all, needed);
-    }
+    let (up, all) = (managers_up(view), swarm.members);
+    let majority = match up >= swarm.quorum {
+        true => say!(language => "page.quorum-of", up, all),
+        false => say!(language => "page.quorum-lost", up, all),
+    };
     let side = |group: &Vec<lab::Machine>| {
         let members = view.machines.iter().filter(|machine| group.contains(&machine.machine));
         members.map(|machine| machine.name.as_str()).collect::<Vec<_>>().join(", ")
     };
-    let sides = groups.iter().map(side).collect::<Vec<_>>().join(" | ");
-    say!(language => "page.quorum-split", sides, up, all, needed)
+    let mut groups = manager_groups(view);
+    groups.sort_by_key(Vec::len);
+    let split = match groups.as_slice() {
+        [] | [_] => return majority,
+        [alone, rest] if alone.len() == 1 && rest.len() > 1 => {
+            say!(language => "page.quorum-isolated", machine = side(alone))
+        }
+        _ => {
+            let sides = groups.iter().map(side).collect::<Vec<_>>().join(" | ");
+            say!(language => "page.quorum-split", sides)
+        }
+    };
+    format!("{split} {majority}")
 }

@@ -72,7 +72,7 @@ impl Drawing<'_> {
         let mut words = Vec::from_iter(scene.story.map(|story| Ink::Plain.word(&story.summary)));
         words.extend(news(props).iter().map(|sentence| Ink::Plain.word(sentence)));
         for service in &scene.picture.services {
-            let state = count(props.language, scene.picture, service);
+            let state = count(props.language, scene.picture, service, props.demo.is_none());
             words.push(Ink::Turn.word(&format!("{} {state}", service.name)));
         }
         words

@@ -134,6 +134,7 @@ impl<'a> Scene<'a> {
         }
         if let ([_], Some(task)) = (units, &first.task)
             && task.after_failure.is_some()
+            && first.look != Look::Failed
         {
             words.push(Ink::Plain.word(text!(language => "page.after-failure")));
         }

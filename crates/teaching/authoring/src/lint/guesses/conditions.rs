@@ -37,7 +37,7 @@ impl<'t> Words<'t> {
     fn begins_condition(&self, at: usize) -> bool {
         matches!(
             self.all[..at],
-            [] | [.., "when" | "or" | "and" | "then" | "keep" | "never"]
+            [] | [.., "when" | "or" | "and" | "then" | "keep" | "never" | "quiet"]
                 | [.., "within" | "stable" | "reboot", _]
         )
     }

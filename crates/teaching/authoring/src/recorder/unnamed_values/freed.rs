@@ -362,6 +362,7 @@ fn modes(line: &Line) -> String {
     let words = [
         line.then.then(|| "then ".to_owned()),
         line.mode.keep.then(|| "keep ".to_owned()),
+        line.mode.quiet.then(|| "quiet ".to_owned()),
         line.mode.within_ms.map(|ms| format!("within {}s ", ms.div_ceil(1000))),
         line.mode.stable_ms.map(|ms| format!("stable {}s ", ms.div_ceil(1000))),
     ];

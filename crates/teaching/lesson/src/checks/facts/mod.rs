@@ -35,7 +35,7 @@ pub struct Fact<'a> {
     pub id: String,
     /// The object's name.
     pub name: String,
-    created: Timestamp,
+    pub(crate) created: Timestamp,
     slot: u64,
     thing: Thing<'a>,
     view: &'a View,

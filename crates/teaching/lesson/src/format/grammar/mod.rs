@@ -20,7 +20,7 @@ use reader::Reader;
 pub const NO_CLUES: &str = "clues no";
 
 /// Words that may begin a line or a condition, beside the kinds of objects.
-pub const OPENERS: [&str; 27] = [
+pub const OPENERS: [&str; 28] = [
     "step",
     "done",
     "free",
@@ -31,6 +31,7 @@ pub const OPENERS: [&str; 27] = [
     "then",
     "keep",
     "never",
+    "quiet",
     "within",
     "stable",
     "let",

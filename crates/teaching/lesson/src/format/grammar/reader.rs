@@ -14,6 +14,9 @@ use crate::format::token::{Slip, Token, any_variable};
 use locale::{Text, say, text};
 use rehearsal::Code;
 
+/// The words that stand before a line's first condition.
+const MODES: [&str; 6] = ["within", "stable", "keep", "never", "quiet", "during"];
+
 pub(super) struct Reader<'a> {
     tokens: &'a [(u32, Token)],
     at: usize,
@@ -68,7 +71,7 @@ impl<'a> Reader<'a> {
             (_, Some("on" | "failing")) => {
                 say!("finding.check.trailing.order")
             }
-            (_, Some(word @ ("within" | "stable" | "keep" | "never" | "then" | "during"))) => {
+            (_, Some(word)) if word == "then" || MODES.contains(&word) => {
                 say!("finding.check.trailing.mode", word)
             }
             (_, Some(word)) if nearest(word, FOLLOWERS).is_some() => did_you_mean(word, FOLLOWERS),
@@ -88,6 +91,8 @@ impl<'a> Reader<'a> {
                 mode.keep = true;
             } else if self.take_word("never") {
                 mode.never = true;
+            } else if self.take_word("quiet") {
+                mode.quiet = true;
             } else if self.take_word("within") {
                 mode.within_ms = Some(self.duration()?);
             } else if self.take_word("stable") {
@@ -281,7 +286,7 @@ impl<'a> Reader<'a> {
                 say!("finding.check.only-in-feedback", word),
                 say!("finding.check.only-in-feedback.help"),
             ),
-            "within" | "stable" | "keep" | "never" | "during" => self.slip(
+            _ if MODES.contains(&word) => self.slip(
                 say!("finding.check.misplaced-mode", word),
                 say!("finding.check.misplaced-mode.help"),
             ),

@@ -56,17 +56,22 @@ impl Coach {
         let is_outdated = matches!(by, Attempt::Answer(_)) && self.is_about_answer;
         let is_unchanged = !is_outdated && !has_changed_lab(judge, by);
         let keeps_cause = is_unchanged && self.standing_cause().is_some();
-        let old_ground =
-            self.ground.replace(Ground::of_attempt(typed, judge.command_of(by), judge));
+        // A request that fails only shows the mistake that is on the screen already.
+        let is_symptom = is_unchanged
+            && self.has_named_mistake()
+            && self.ground.as_ref().is_some_and(|ground| !ground.is_of_look)
+            && judge.command_of(by).is_some_and(|done| failed && !done.sent.is_empty());
         // A loop has many commands and is one line.
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
         // In a pipeline, a failure after a refusal only follows from the missing input.
         let is_consequence = last
             .is_some_and(|last| last.failed() && commands(&last.line).iter().any(|it| it.is_piped))
             && (same_line.as_ref().is_some_and(|own| own.is_refused) || has_no_input(judge, world));
-        let found =
-            if is_loop || is_consequence { None } else { self.consult(judge, world, by, before) };
+        let is_answered = is_loop || is_consequence || is_symptom;
+        let found = if is_answered { None } else { self.consult(judge, world, by, before) };
         let found = if keeps_cause { found.and_then(Diagnosis::without_fixed_text) } else { found };
+        let old_ground =
+            self.ground.replace(Ground::of_attempt(typed, judge.command_of(by), judge));
         if !found.is_some_and(|found| self.say(judge, world, found, failed)) {
             let is_kept = keeps_cause
                 || is_unchanged && old_ground.as_ref().is_some_and(|old| old.line.is_some());

@@ -1,6 +1,6 @@
 //! The reason for the newest message. A page shows the message until that reason is gone.
 
-use super::diagnosis::Kind;
+use super::diagnosis::{Diagnosis, Kind};
 use super::{Coach, reason};
 use crate::checks::capture::Words;
 use crate::checks::condition::{Condition, Loss, Rule};
@@ -9,15 +9,16 @@ use crate::checks::eval::{CheckContext, EndedCommand};
 use crate::player::judge::{Before, Judge, Whole};
 use crate::player::{Message, State};
 use api::Timestamp;
-use serde::{Deserialize, Serialize};
 use terminal::Finished;
 use terminal::command_line::{name, path};
 
 /// The reason for a message. All its parts must still hold.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Ground {
+pub(in crate::player) struct Ground {
     /// The message answers an attempt of this instant.
     pub(super) attempt: Option<Timestamp>,
+    /// That attempt was a command that only looks, so any progress ends the message.
+    pub(super) is_of_look: bool,
     /// The failed command that the message answers.
     failure: Option<Failure>,
     /// The message explains this unmet line.
@@ -30,25 +31,25 @@ pub(super) struct Ground {
     words: Words,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq)]
 struct Failure {
     /// Such as `docker service ps`, or `curl`.
     command: String,
-    /// It would have changed nothing, and has failed by its wording and not by the lab's state.
-    is_mistyped_look: bool,
-    /// How many lines of the step had been met at some time.
-    lines_reached: usize,
+    /// It has failed by its wording, and not in a request.
+    is_mistyped: bool,
+    /// The [progress](Judge::progress) that the step had made.
+    progress: usize,
 }
 
 impl Ground {
     pub(super) fn of_attempt(at: Timestamp, command: Option<&EndedCommand>, judge: &Judge) -> Self {
+        let is_of_look = command.is_some_and(|done| !is_meant_to_change(&done.finished));
         let failure = command.filter(|done| done.finished.failed()).map(|done| Failure {
             command: name(&done.finished.words),
-            is_mistyped_look: !docker::changes_state(path(&done.finished.words))
-                && done.sent.is_empty(),
-            lines_reached: judge.lines_reached(),
+            is_mistyped: done.sent.is_empty(),
+            progress: judge.progress(is_of_look),
         });
-        Self { attempt: Some(at), failure, ..Self::default() }
+        Self { attempt: Some(at), is_of_look, failure, ..Self::default() }
     }
 
     pub(super) fn of_line(line: usize) -> Self {
@@ -89,18 +90,18 @@ impl Ground {
                 // The swarm that the rule speaks of is gone.
                 || condition.object().is_some() && scene.judge(condition).is_none()
         };
+        let is_overtaken = |failure: &Failure| judge.progress(self.is_of_look) > failure.progress;
         let line = self.line.and_then(|line| judge.lines.get(line));
         line.is_some_and(|line| line.state == State::Met || line.holds_since.is_some())
             || self.conditions.iter().any(mended)
-            || self.attempt.is_some()
-                && self.failure.as_ref().is_some_and(|it| judge.lines_reached() > it.lines_reached)
+            || self.attempt.and(self.failure.as_ref()).is_some_and(is_overtaken)
     }
 }
 
 impl Coach {
     /// The newest message while its reason lasts, or else the newest warning. What another line
     /// still needs matters less than the damage.
-    fn standing_with_ground(&self) -> Option<(&Message, &Ground)> {
+    pub(in crate::player) fn standing_with_ground(&self) -> Option<(&Message, &Ground)> {
         let warning = self.warnings.last().map(|warning| (&warning.message, &warning.damage));
         let newest = self.messages.last().zip(self.ground.as_ref());
         newest.filter(|(_, ground)| ground.line.is_none()).or(warning).or(newest)
@@ -134,23 +135,43 @@ impl Coach {
             .is_some()
     }
 
-    /// A later line went well. It ends a message about an attempt if it has brought the step
-    /// forward, or has done what that attempt failed to do. Any other look leaves the message.
+    /// A later line went well. It ends a message about an attempt if it has done what that attempt
+    /// failed to do, and one about a look also if it has brought the step forward.
     pub(crate) fn drop_outdone(&mut self, judge: &Judge, command: &Finished, before: &Before) {
         let Some(ground) = &self.ground else { return };
         let is_later = ground.attempt.is_some_and(|at| command.typed > at);
         let is_retried = ground.failure.as_ref().is_some_and(|failure| {
-            failure.is_mistyped_look || failure.command == name(&command.words)
+            ground.is_of_look && failure.is_mistyped || failure.command == name(&command.words)
         });
-        if is_later && !command.failed() && (is_retried || judge.has_met_more(before)) {
+        let is_outdone = is_retried || ground.is_of_look && judge.has_met_more(before);
+        if is_later && !command.failed() && is_outdone {
             self.ground = None;
         }
     }
 
+    /// Whether the standing message names a mistake. The error of a look may be only its symptom.
+    pub(super) fn has_named_mistake(&self) -> bool {
+        let is_general = |it: &Diagnosis| matches!(it.kind, Kind::Error | Kind::State | Kind::Typo);
+        let is_symptom = self.ground.as_ref().is_some_and(|ground| ground.is_of_look)
+            && self.newest.as_ref().is_some_and(is_general);
+        self.standing_cause().is_some() && !is_symptom
+    }
+
     /// The newest message, if it names a cause that still holds and outlasts a waiting terminal.
-    pub(super) fn standing_cause(&self) -> Option<&Message> {
+    pub(crate) fn standing_cause(&self) -> Option<&Message> {
         let names_cause = self.newest.as_ref().is_some_and(|newest| newest.kind != Kind::Plain);
         let lasts = self.ground.as_ref().is_some_and(|ground| !ground.terminal);
         self.messages.last().filter(|_| names_cause && lasts)
     }
+}
+
+/// Whether a command changes the lab when it works.
+fn is_meant_to_change(command: &Finished) -> bool {
+    let words = &command.words;
+    let is_docker = words.first().is_some_and(|program| program == "docker");
+    is_docker && docker::changes_state(path(words))
+        || command.changes_state
+        || command.changed_files
+        || name(words) == "systemctl"
+        || terminal::is_fault(words)
 }

@@ -5,7 +5,6 @@ use super::diagnosis::{Diagnosis, Kind};
 use super::timer::Stage;
 use super::{Coach, reason, symptoms};
 use crate::checks::environment::Environment;
-use crate::explanations::explain::Reason;
 use crate::player::judge::{Attempt, Judge};
 use terminal::Workbench;
 
@@ -13,7 +12,7 @@ impl Coach {
     /// Says what has become due. Whether the standing message may have changed.
     pub(crate) fn explain_late(&mut self, judge: &Judge, world: &dyn Environment) -> bool {
         let Some(stage) = self.timer.take(world.now()) else { return false };
-        if self.is_silent || judge.finished() {
+        if self.is_silent || judge.finished() || self.has_named_mistake() {
             return false;
         }
         // Her next command may be the other half of a right way.
@@ -24,7 +23,6 @@ impl Coach {
             return false;
         }
         let finding = self.find(judge, world).filter(|(it, _)| it.kind.may_be_told(judge));
-        self.finding = finding.as_ref().map(|(diagnosis, _)| diagnosis.clone());
         let Some(diagnosis) = self.rank(judge, world, stage, finding) else { return false };
         self.timer.clear();
         self.deferred = None;
@@ -84,27 +82,9 @@ impl Coach {
     /// A rule of the step about the cluster that came true only after the attempt.
     fn late_rule(&self, judge: &Judge, world: &dyn Environment) -> Option<Diagnosis> {
         let step = judge.step().filter(|_| judge.attempts > 0 && Kind::Rule.may_be_told(judge))?;
-        let is_new = |number| self.shown.iter().all(|(shown, _)| *shown != number);
-        let mut new = step.feedback.iter().enumerate().filter(|(number, _)| is_new(*number));
+        let mut new = step.feedback.iter().enumerate().filter(|it| !self.shown.contains(&it.0));
         let fit = self.first_fit(&mut new, judge, world, Attempt::Fault, &|_| true)?;
         Some(Diagnosis::rule(Kind::Rule, fit))
-    }
-
-    /// Why a line is open, for a student who has clicked it.
-    pub(crate) fn reason_on_request(
-        &self,
-        judge: &Judge,
-        line: usize,
-        world: &dyn Environment,
-    ) -> Option<Reason> {
-        let reason = reason::told_of_open(judge, line, world)?;
-        let finding = self.finding.as_ref().filter(|finding| finding.line == Some(line));
-        let cause = finding.map(|finding| finding.worded(judge, world)).or_else(|| {
-            let is_first =
-                || reason::line_to_explain(judge, world).is_some_and(|(first, _)| first == line);
-            self.standing_cause().filter(|_| is_first()).map(|cause| cause.text.clone())
-        });
-        Some(cause.map_or(reason, |author| Reason { author, fact: String::new() }))
     }
 }
 

@@ -1,7 +1,7 @@
 //! The coach: what is said to the learner, when, and for how long it stands.
 //!
 //! A command that fails or changes something is an attempt, and so are a fault and an answer. The
-//! coach says at most one thing about each.
+//! coach says at most one thing about each, and nothing more until the lab changes.
 //!
 //! | stage | module |
 //! |---|---|
@@ -45,17 +45,12 @@ use support::{Derived, Rc};
 use timer::Timer;
 use warnings::Warning;
 
-/// Messages that must lie between a message and its repetition.
-const RECENT: usize = 3;
-
 /// What was said, and what is still to be said.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Coach {
     pub(super) timer: Timer,
     /// What is said of the last accepted command if the student gets stuck.
     deferred: Option<Diagnosis>,
-    /// The last comparison's result, for a student who asks why its line is open.
-    finding: Option<Diagnosis>,
     /// The lab as the step began. Without it there is no comparison.
     origin: Derived<Option<Rc<Origin>>>,
     /// The number of the last message in which an open line came with a cause.
@@ -75,8 +70,8 @@ pub(super) struct Coach {
     answered: Option<Answered>,
     /// The terminal that waits and was spoken of, and since when.
     told_wait: Option<String>,
-    /// Rules shown in this step: (which, at which attempt).
-    shown: Vec<(usize, i64)>,
+    /// The numbers of the rules that were shown in this step.
+    shown: Vec<usize>,
     pub(super) review: Review,
     /// Hints opened, per step id.
     hints: BTreeMap<String, u32>,
@@ -90,7 +85,7 @@ impl Coach {
     }
 
     pub(crate) fn forget_messages(&mut self) {
-        self.messages.drain(..self.messages.len().saturating_sub(RECENT));
+        self.messages.drain(..self.messages.len().saturating_sub(1));
     }
 
     pub(crate) fn open_hint(&mut self, judge: &Judge) -> u32 {
@@ -129,7 +124,7 @@ impl Coach {
 
     /// What was found of an earlier attempt may be true no longer.
     pub(crate) fn begin_attempt(&mut self) {
-        (self.deferred, self.finding) = (None, None);
+        self.deferred = None;
         self.timer.clear();
     }
 
@@ -166,7 +161,7 @@ impl Coach {
         }
         for part in found.parts() {
             if let Part::Rule(fit) = part {
-                self.take_rule(fit, judge);
+                self.take_rule(fit);
             }
         }
         let number = self.add_message(judge, found.kind.source(), text);
@@ -183,6 +178,8 @@ impl Coach {
     fn add_message(&mut self, judge: &Judge, from: MessageFrom, text: String) -> u64 {
         let number = self.last_said() + 1;
         let step = judge.step().map(|s| s.check.id.clone()).unwrap_or_default();
+        // A mistake that is made again has the same message, under a new number.
+        self.messages.pop_if(|last| last.text == text && last.step == step);
         self.messages.push(Message { number, step, from, text, diagnosis: Vec::new() });
         (self.newest, self.is_about_answer) = (None, false);
         number

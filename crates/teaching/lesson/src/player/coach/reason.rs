@@ -42,28 +42,13 @@ pub(super) fn has_own_words(line: &Line) -> bool {
 
 /// Why a line of the current step is unmet, if it is and its turn has come.
 pub(crate) fn of_open(judge: &Judge, index: usize, world: &dyn Environment) -> Option<Reason> {
-    let (line, scene) = open(judge, index, world)?;
-    Some(of_line(judge, index, line, &scene))
-}
-
-/// Like [`of_open`], in the words that a student reads.
-pub(crate) fn told_of_open(judge: &Judge, index: usize, world: &dyn Environment) -> Option<Reason> {
-    let (line, scene) = open(judge, index, world)?;
-    Some(in_sentences(judge, index, line, &scene))
-}
-
-fn open<'j>(
-    judge: &'j Judge,
-    index: usize,
-    world: &'j dyn Environment,
-) -> Option<(&'j Line, CheckContext<'j>)> {
     let line = judge.step()?.check.lines.get(index)?;
     let progress = judge.lines.get(index).filter(|progress| progress.state != State::Met)?;
     let (_, from) = progress.started?;
-    Some((line, judge.scene(world, from)))
+    Some(of_line(judge, index, line, &judge.scene(world, from)))
 }
 
-/// Like [`told_of_open`], for any line of the current step.
+/// Like [`of_open`], for any line of the current step and in the words that a student reads.
 pub(super) fn told(judge: &Judge, index: usize, world: &dyn Environment) -> Reason {
     let line = judge.step().and_then(|step| step.check.lines.get(index));
     let started = judge.lines.get(index).and_then(|progress| progress.started);

@@ -1,6 +1,6 @@
-//! Picks the `when` rule that speaks, and keeps a rule from repeating itself.
+//! Picks the `when` rule that speaks.
 
-use super::{Coach, RECENT};
+use super::Coach;
 use crate::checks::capture::Words;
 use crate::checks::condition::{Condition, Rule, Value};
 use crate::checks::environment::Environment;
@@ -42,8 +42,8 @@ fn pattern(condition: &Condition) -> Option<&str> {
 }
 
 impl Coach {
-    /// The first of these numbered rules that holds, may speak, and was not shown in the last two
-    /// attempts.
+    /// The first of these numbered rules that holds and may speak. A message about the cluster that
+    /// stands already leaves the new attempt to the rules below it.
     pub(super) fn first_fit(
         &self,
         rules: &mut dyn Iterator<Item = (usize, &Rule)>,
@@ -62,28 +62,17 @@ impl Coach {
             else {
                 continue;
             };
-            let fit = Fit { number, rule: rule.clone(), words, text };
-            if !self.would_repeat(&fit, judge) {
-                return Some(fit);
-            }
-            // The rules below count on this one to have taken its error away from them.
-            if rule.when.iter().any(|condition| condition.subject() == Subject::Error) {
-                break;
+            let is_standing = self.standing_cause().is_some_and(|cause| cause.text == text);
+            if !is_standing || !rule.when.iter().all(Condition::outlasts_attempt) {
+                return Some(Fit { number, rule: rule.clone(), words, text });
             }
         }
         None
     }
 
-    /// The text counts too, because of another object the same rule says something new.
-    fn would_repeat(&self, fit: &Fit, judge: &Judge) -> bool {
-        let mut lately = self.shown.iter().rev().take_while(|(_, at)| judge.attempts - at <= 2);
-        lately.any(|(number, _)| *number == fit.number)
-            && self.messages.iter().rev().take(RECENT).any(|message| message.text == fit.text)
-    }
-
     /// Makes a rule the reason for the next message.
-    pub(super) fn take_rule(&mut self, fit: &Fit, judge: &Judge) {
-        self.shown.push((fit.number, judge.attempts));
+    pub(super) fn take_rule(&mut self, fit: &Fit) {
+        self.shown.push(fit.number);
         self.ground.get_or_insert_default().take_rule(&fit.rule, fit.words.clone());
     }
 }

@@ -147,6 +147,16 @@ impl Judge {
         self.headway.reached.len()
     }
 
+    /// How many lines were met at some time, with or without those that a look or an answer meets.
+    pub(crate) fn progress(&self, counts_looks: bool) -> usize {
+        let is_look = |condition: &Condition| {
+            matches!(condition.subject(), Subject::Answer(_) | Subject::Sight | Subject::Visit(_))
+        };
+        let lines = self.step().into_iter().flat_map(|step| &step.check.lines).enumerate();
+        let reached = lines.filter(|(place, _)| self.headway.reached.contains(place));
+        reached.filter(|(_, line)| counts_looks || !line.conditions.iter().any(is_look)).count()
+    }
+
     pub(crate) const fn vain_attempts(&self) -> usize {
         self.headway.vain_attempts
     }

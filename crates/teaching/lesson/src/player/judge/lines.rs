@@ -147,6 +147,7 @@ impl Judge {
             p.state = if waiting { State::Waiting } else { State::Pending };
             return;
         }
+        p.held_at_start |= now == self.began && !stays && is_of_lab(line);
         let held_since = *p.holds_since.get_or_insert(now);
         let long = line.mode.stable_ms.is_none_or(|ms| now.since_us(held_since) >= ms * 1000);
         p.state = if long { State::Met } else { State::Waiting };
@@ -220,6 +221,10 @@ impl Judge {
         let harm = || line.mode.never && state == Some(State::Broken) && self.challenge;
         line.is_par() || state == Some(State::Met) || harm()
     }
+}
+
+fn is_of_lab(line: &Line) -> bool {
+    !line.then && !line.judges_answer() && !line.is_par()
 }
 
 /// A line that is watched over time cannot wait for others, whatever it costs.

@@ -48,6 +48,8 @@ pub(super) struct Progress {
     pub(super) started: Option<(Timestamp, usize)>,
     /// Holds unbroken since.
     pub(super) holds_since: Option<Timestamp>,
+    /// It held before the student did anything in the step.
+    pub(super) held_at_start: bool,
     /// The line's last trial, with what `trial::grounds` gave at that time.
     pub(super) tried: Option<(u64, Tried)>,
     /// What its `changed` conditions saw when its turn came.

@@ -6,16 +6,19 @@
 //! | `route` | merges the text with the solution, so that a copy can play the rest of the step |
 //!
 //! A copy verifies each proposal. If the step cannot be finished from there, the bookmark moves to
-//! the nearest command from which it can. If there is none, the highlight is withdrawn.
+//! the nearest command from which it can, and which undoes no progress. If there is none, the
+//! highlight is withdrawn.
 
 mod bookmark;
 mod route;
 
 pub(super) use bookmark::Bookmark;
+pub(super) use route::commands;
 
 use super::Playthrough;
+use super::recovery::loss::Loss;
 use super::recovery::preparation::Preparation;
-use super::recovery::probe::{Run, Weight};
+use super::recovery::probe::{End, Run, Weight};
 use super::trail::Trail;
 use route::{Route, Tail};
 use std::collections::VecDeque;
@@ -43,7 +46,10 @@ struct Trial {
     /// The first one is being played.
     tails: VecDeque<Tail>,
     run: Option<Run>,
-    on_failure: Withdrawal,
+    /// The bookmark's proposal, if the student has left the text.
+    strayed_at: Option<usize>,
+    /// The result if no better tail is found.
+    fallback: Result<usize, Withdrawal>,
 }
 
 impl Guide {
@@ -83,7 +89,7 @@ impl Guide {
     /// Plays one more event on a copy. Says whether the trial has ended.
     pub(super) fn advance(&mut self, present: &Playthrough, bookmark: &mut Bookmark) -> bool {
         if std::mem::take(&mut self.is_stale) {
-            self.trial = Trial::new(present, bookmark.next).map(Box::new);
+            self.trial = Trial::new(present, bookmark).map(Box::new);
         }
         let Some(trial) = &mut self.trial else { return true };
         let Some(result) = trial.advance(present.player().current()) else { return false };
@@ -97,14 +103,16 @@ impl Guide {
 }
 
 impl Trial {
-    fn new(present: &Playthrough, proposed: usize) -> Option<Self> {
+    fn new(present: &Playthrough, bookmark: &Bookmark) -> Option<Self> {
+        let proposed = bookmark.next;
         let route = Route::of(present.player().step()?)?;
         let is_stranded = route.is_all_in_text() || route.may_change_at(proposed);
         Some(Self {
             start: Preparation::of_rest(present),
             tails: route.tails_around(proposed).into(),
             run: None,
-            on_failure: if is_stranded { Withdrawal::Stranded } else { Withdrawal::Unguided },
+            strayed_at: bookmark.has_strayed.then_some(proposed),
+            fallback: Err(if is_stranded { Withdrawal::Stranded } else { Withdrawal::Unguided }),
         })
     }
 
@@ -113,14 +121,26 @@ impl Trial {
         if self.start.advance() {
             return None;
         }
-        let Some(tail) = self.tails.front() else { return Some(Err(self.on_failure)) };
+        let Some(tail) = self.tails.front() else { return Some(self.fallback) };
         let run = self.run.get_or_insert_with(|| Run::new(self.start.copy.clone(), &tail.way));
         let end = run.advance();
-        // A line without an end shows nothing against the command.
-        if run.has_passed(step) || end.is_some_and(|end| !end.is_stuck()) {
-            return Some(Ok(tail.next));
+        // A line without an end shows nothing against the text, but may be the effect of a slip.
+        let is_endless = end == Some(End::Unknown) && self.strayed_at.is_none();
+        let passes = run.has_passed(step) || is_endless;
+        if passes {
+            let Some(proposed) = self.strayed_at else { return Some(Ok(tail.next)) };
+            let ticks = self.start.copy.player().ticks(self.start.copy.workbench());
+            let unticks = ticks.iter().any(|(line, _)| run.opened.contains(line));
+            let removes = !Loss::between(&self.start.copy, run.copy()).objects.is_empty();
+            if !unticks && !removes && !run.was_refused {
+                return Some(Ok(tail.next));
+            }
+            // The step may still ask for a removal that has not had its turn.
+            if !unticks && (!removes || tail.next >= proposed) {
+                self.fallback = self.fallback.or(Ok(tail.next));
+            }
         }
-        if end.is_some() {
+        if passes || end.is_some() {
             self.run = None;
             self.tails.pop_front();
         }

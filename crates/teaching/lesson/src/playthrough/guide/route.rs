@@ -23,7 +23,7 @@ pub(super) struct Tail {
 }
 
 /// The machine and the line of each command in a step's text.
-pub(super) fn commands(step: &Step) -> impl Iterator<Item = (&str, &str)> {
+pub(in crate::playthrough) fn commands(step: &Step) -> impl Iterator<Item = (&str, &str)> {
     step.console.entries.iter().filter_map(command)
 }
 

@@ -1,9 +1,11 @@
-//! The history's part in a recovery: it drives the search, and goes back where that is offered.
+//! The history's part in guiding the student: it drives the search, and goes back on request.
 
 use super::History;
+use crate::player::Message;
+use crate::playthrough::checkpoint::Keeper;
 use crate::playthrough::recovery::files::{self, LeftFile};
 use crate::playthrough::recovery::omission::Sequel;
-use crate::playthrough::{Happened, Observer, Recovery};
+use crate::playthrough::{Guidance, Happened, Observer, Recovery};
 use crate::script::transcript::Transcript;
 use crate::work::UserInput;
 use terminal::{MachineFile, WorkbenchInput};
@@ -42,40 +44,52 @@ impl<W: Observer> History<W> {
         self.keeper.lookout.is_asked() && self.is_searching() && self.recovery().is_none()
     }
 
-    /// Searches in one piece, as far as is needed to know what [`Self::recovery`] offers now.
+    /// Searches in one piece, as far as is needed to know what [`Self::guidance`] says now.
     pub fn search_at_once(&mut self) {
         while self.is_search_urgent() && self.search_on() {}
     }
 
-    /// The place of the command that is due among those of the open step's text, or their number
-    /// if none is left. There is none once a copy has failed to finish the step from any of them.
-    pub const fn due_command(&self) -> Option<usize> {
-        if self.keeper.lookout.guide.is_withdrawn() {
-            return None;
-        }
-        Some(self.keeper.trail.bookmark.next)
+    /// What the student is told now.
+    pub fn guidance(&self) -> Guidance {
+        self.guidance_without(&[])
     }
 
-    /// Whether the search has yet to verify [`Self::due_command`].
+    /// Like [`Self::guidance`], for a student who does not read the messages with these numbers.
+    pub fn guidance_without(&self, unread: &[u64]) -> Guidance {
+        let (present, Keeper { lookout, trail, .. }) = (&self.shown, &self.keeper);
+        let is_read = |number| !unread.contains(&number) && lookout.objection != Some(number);
+        let message = present.player().standing(present.workbench());
+        let message = message.filter(|message| is_read(message.number));
+        Guidance::decide(message, lookout.offer(present, trail), self.due_command(), present, trail)
+    }
+
+    /// The coach's messages after that number, for a program that prints them one below the other.
+    /// The one that stands is as [`Self::guidance`] has it.
+    pub fn messages_after(&self, number: u64) -> Vec<Message> {
+        let player = self.shown.player();
+        let mut messages = player.said_after(number).to_vec();
+        let standing = player.standing(self.shown.workbench()).map(|message| message.number);
+        if messages.pop_if(|last| Some(last.number) == standing).is_some() {
+            messages.extend(self.guidance().message);
+        }
+        messages
+    }
+
+    /// The recovery that [`Self::guidance`] shows.
+    pub fn recovery(&self) -> Option<Recovery> {
+        self.guidance().recovery().cloned()
+    }
+
+    /// The text's next command. After a slip there is none until a copy has passed the step with it.
+    fn due_command(&self) -> Option<usize> {
+        let bookmark = &self.keeper.trail.bookmark;
+        let is_in_doubt = bookmark.has_strayed && self.is_trying_due_command();
+        (!is_in_doubt && !self.keeper.lookout.guide.is_withdrawn()).then_some(bookmark.next)
+    }
+
+    /// Whether the search has yet to verify the highlighted command.
     pub fn is_trying_due_command(&self) -> bool {
         self.present.is_none() && self.keeper.lookout.is_guiding(&self.shown, &self.keeper.trail)
-    }
-
-    /// Whether the student has changed something in this step in another way than by the due
-    /// command.
-    pub const fn has_strayed(&self) -> bool {
-        self.keeper.trail.bookmark.has_strayed
-    }
-
-    /// What is offered to the learner now.
-    pub fn recovery(&self) -> Option<Recovery> {
-        self.keeper.lookout.offer(&self.shown, &self.keeper.trail)
-    }
-
-    /// The number of the coach's message that objects to a command of the offered repair, or
-    /// advises what the search has seen fail. It should not be shown.
-    pub const fn objection_to_repair(&self) -> Option<u64> {
-        self.keeper.lookout.objection
     }
 
     /// The solution to show for the open step: its first one, or the rest of one that was begun and

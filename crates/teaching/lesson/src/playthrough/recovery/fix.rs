@@ -1,5 +1,6 @@
 //! The fixes to try for one kind of damage, in the order in which a teacher would advise them.
 
+use super::loss::Loss;
 use super::omission::{Extent, Sequel};
 use super::repair::{Candidates, Mend, Pointer, Repair};
 use crate::playthrough::trail::Move;
@@ -25,8 +26,7 @@ pub(super) struct Fix {
     pub(super) sequel: Option<Sequel>,
     /// How the learner could do without going back.
     pub(super) pointer: Option<Pointer>,
-    /// Whether what the learner made can be brought to what the step asks.
-    pub(super) is_mendable: bool,
+    pub(super) loss: Loss,
 }
 
 /// The plans that are left, of which the first is being tried.
@@ -66,13 +66,11 @@ impl Plans {
         match self.left.pop_front() {
             Some(Plan::Mend(Mend { instead: Some(pointer), .. })) => {
                 self.fix.pointer = Some(pointer);
-                self.fix.is_mendable = true;
                 return self.drop_repairs();
             }
-            Some(Plan::Mend(Mend { repair, .. })) => {
-                self.fix = Fix { repair, is_mendable: true, ..Fix::default() };
+            Some(Plan::Mend(Mend { repair, .. }) | Plan::TakeBack(repair)) => {
+                self.fix.repair = repair;
             }
-            Some(Plan::TakeBack(repair)) => self.fix = Fix { repair, ..Fix::default() },
             Some(Plan::Omit(_)) | None => {}
         }
         self.left.clear();

@@ -1,6 +1,7 @@
 //! A recovery as it is offered, in the lesson's language.
 
 use super::fix::Fix;
+use super::loss::Loss;
 use super::omission::Extent;
 use super::quotation::quotation;
 use super::repair::Pointer;
@@ -27,6 +28,16 @@ pub enum Way {
     Unknown,
 }
 
+/// How much the student needs a recovery.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::playthrough) enum Demand {
+    /// The student may be on another valid path.
+    #[default]
+    None,
+    Stuck,
+    Asked,
+}
+
 /// What the lab offers when the solutions no longer end the lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recovery {
@@ -38,8 +49,12 @@ pub struct Recovery {
     pub culprit: Option<String>,
     /// The places of the passed steps that must be done again.
     pub lost: Range<usize>,
-    /// The offer in Markdown, without its commands.
+    /// The offer and its cost in Markdown, without its commands.
     pub text: String,
+    /// That text without its first sentence, which says what is wrong.
+    remedy: String,
+    /// Whether it knows no repair, and names none.
+    pub(in crate::playthrough) only_goes_back: bool,
     /// The words of a button that goes back, in Markdown.
     pub button: String,
 }
@@ -55,12 +70,12 @@ impl Recovery {
         let language = Language::of(&player.lesson().lang);
         let open = player.current();
         let input = blamed(culprit, player, language);
-        let mut sentences = vec![trouble(input.as_deref(), blocked, open, language)];
+        let pointer = fix.and_then(|fix| fix.pointer.as_ref());
+        let mut sentences = Vec::new();
         let mut lost = open..open;
-        if let Way::Repair(commands) = &way {
-            sentences.push(say!(language => "way-back.repair", count = commands.len()));
+        if let (Way::Repair(_), Some(fix)) = (&way, fix) {
+            sentences.extend(repair_sentences(&fix.loss, language));
         } else {
-            let pointer = fix.and_then(|fix| fix.pointer.as_ref());
             let sequel = fix.and_then(|fix| fix.sequel.as_ref());
             lost.start = sequel.map_or(culprit.step, |sequel| sequel.step.min(open));
             sentences.extend(pointer.map(|pointer| pointed(pointer, language)));
@@ -68,14 +83,22 @@ impl Recovery {
             sentences
                 .extend(sequel.filter(|_| lost.is_empty()).map(|own| kept(own.extent, language)));
         }
+        let remedy = sentences.join(" ");
         Self {
+            only_goes_back: way == Way::Return && pointer.is_none(),
             way,
             blocked,
             culprit: culprit.line().filter(|_| input.is_some()).map(str::to_owned),
             lost,
-            text: sentences.join(" "),
+            text: format!("{} {remedy}", trouble(input.as_deref(), blocked, open, language)),
+            remedy,
             button: button(input.as_deref(), culprit, blocked.is_some(), language),
         }
+    }
+
+    /// The same offer behind a message that says what is wrong.
+    pub(in crate::playthrough) fn explained(self) -> Self {
+        Self { text: self.remedy.clone(), ..self }
     }
 
     /// The commands that the learner is to type. Where there are none, the way is to go back.
@@ -92,6 +115,16 @@ fn trouble(input: Option<&str>, blocked: Option<usize>, open: usize, language: L
         Some(input) => say!(language => "way-back.blocked-later", deed = input, step = step + 1),
         None => say!(language => "way-back.blameless", step = step + 1),
     }
+}
+
+fn repair_sentences(Loss { ticks, objects }: &Loss, language: Language) -> Vec<String> {
+    if ticks.is_empty() && objects.is_empty() {
+        return vec![say!(language => "way-back.repair")];
+    }
+    let (names, lines) = (objects.join("`, `"), ticks.join("”, “"));
+    let removed = (!objects.is_empty()).then(|| say!(language => "way-back.removes", names));
+    let unticked = (!ticks.is_empty()).then(|| say!(language => "way-back.unticks", lines));
+    removed.into_iter().chain(unticked).chain([say!(language => "way-back.retry")]).collect()
 }
 
 fn pointed(pointer: &Pointer, language: Language) -> String {

@@ -8,7 +8,7 @@ use crate::playthrough::trail::{Move, line_reads};
 use crate::script::Script;
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
 use api::Timestamp;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use support::Rc;
 
 /// A lab in a mess may need longer than the step's own lines allow.
@@ -23,12 +23,6 @@ pub(in crate::playthrough) enum End {
     Unknown,
     /// They end the lesson, or reach a later step that has none.
     Through,
-}
-
-impl End {
-    pub(in crate::playthrough) const fn is_stuck(self) -> bool {
-        matches!(self, Self::Stuck(_))
-    }
 }
 
 /// The best of the ways that a probe has tried.
@@ -97,7 +91,7 @@ impl Probe {
 
     /// The lab in which the next event will happen.
     pub(super) fn copy(&self) -> &Playthrough {
-        self.run.as_ref().map_or(&self.start, |run| &run.lab.copy)
+        self.run.as_ref().map_or(&self.start, Run::copy)
     }
 
     /// Whether the shown solutions have led to a later step that is heavy.
@@ -180,6 +174,10 @@ pub(in crate::playthrough) struct Run {
     lab: Preparation,
     step: usize,
     stage: Stage,
+    /// The check lines that were open at some time.
+    pub(in crate::playthrough) opened: BTreeSet<usize>,
+    /// Whether a change has failed for which the lesson shows no error.
+    pub(in crate::playthrough) was_refused: bool,
 }
 
 enum Stage {
@@ -193,7 +191,12 @@ enum Stage {
 impl Run {
     pub(in crate::playthrough) fn new(copy: Playthrough, way: &Transcript) -> Self {
         let step = copy.player().current();
-        Self { lab: Preparation::none(copy), step, stage: Stage::Typing(Script::new(way)) }
+        let (lab, stage) = (Preparation::none(copy), Stage::Typing(Script::new(way)));
+        Self { lab, step, stage, opened: BTreeSet::new(), was_refused: false }
+    }
+
+    pub(in crate::playthrough) const fn copy(&self) -> &Playthrough {
+        &self.lab.copy
     }
 
     pub(in crate::playthrough) const fn has_passed(&self, step: usize) -> bool {
@@ -217,9 +220,16 @@ impl Run {
                 if script.endless().is_some() {
                     return Some(End::Unknown);
                 }
-                if copy.follow(next).is_none() {
+                let Some(happened) = copy.follow(next) else {
                     self.stage = Stage::Waiting(copy.now().after_us(patience_ms * 1000));
+                    return None;
+                };
+                if happened.has_lesson_changed && copy.player().current() == current {
+                    self.opened.extend(copy.player().open_lines());
                 }
+                let failed = happened.lines.iter().filter(|line| line.exit != 0);
+                let mut entries = failed.filter_map(|line| script.command_of(&line.line));
+                self.was_refused |= entries.any(|it| may_change(it) && it.expected.is_empty());
             }
             Stage::Waiting(_) if current > self.step => {
                 self.lab.pause();

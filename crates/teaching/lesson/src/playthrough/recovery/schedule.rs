@@ -1,8 +1,8 @@
-//! Decides when to search for a recovery, and when to offer one. A failed copy only shows that our
-//! solution fails. The student may be on another valid path, so most findings are not shown.
+//! Decides when to search for a recovery, and how much the student needs it. A failed copy only
+//! shows that our solution fails, and the student may be on another valid path.
 
 use super::fix::Fix;
-use super::offer::{Recovery, Way};
+use super::offer::{Demand, Recovery, Way};
 use super::omission::Sequel;
 use super::probe::{End, Verdict, Weight};
 use super::repair::Repair;
@@ -15,11 +15,13 @@ use crate::playthrough::trail::{Move, Trail};
 use crate::script::transcript::{Action, Transcript};
 use api::{SECOND_US, Timestamp};
 use std::ops::ControlFlow::Break;
+use support::Rc;
 use terminal::{Finished, LabWord, TerminalView};
 
 /// After so many attempts without progress, an offer comes unasked.
 const VAIN_ATTEMPTS: usize = 2;
 /// Time alone can mend or break a lab, so a request for help does not rely on an older search.
+/// A student who does nothing for so long is not about to press a key either.
 const FRESH_US: u64 = 60 * SECOND_US;
 
 #[derive(Default)]
@@ -35,11 +37,11 @@ pub(in crate::playthrough) struct Schedule {
     finding: Option<Finding>,
     /// Whether a request for help waits for the search.
     is_asked: bool,
-    /// Whether the finding is offered. That lasts until a search finds no damage.
-    is_raised: bool,
+    /// It lasts until a search finds no damage.
+    demand: Demand,
     /// The number of the coach's last message at the last look.
     last_said: u64,
-    /// The number of a message of the coach that speaks against the offer.
+    /// The number of a message of the coach that speaks against a command of the offer.
     pub(in crate::playthrough) objection: Option<u64>,
 }
 
@@ -57,7 +59,7 @@ impl Schedule {
         self.is_stale = true;
         self.search = None;
         if self.finding.take_if(|old| matches!(old.remedy, Remedy::Fallback(_))).is_some() {
-            self.is_raised = false;
+            self.demand = Demand::None;
         }
     }
 
@@ -68,7 +70,9 @@ impl Schedule {
         self.finding = None;
         self.is_asked = false;
         self.objection = None;
-        self.is_raised &= has_changes(trail);
+        if !has_changes(trail) {
+            self.demand = Demand::None;
+        }
     }
 
     pub(in crate::playthrough) fn ask(&mut self, present: &Playthrough, trail: &Trail) {
@@ -86,6 +90,10 @@ impl Schedule {
     /// Whether a request for help has had no answer yet.
     pub(in crate::playthrough) const fn is_asked(&self) -> bool {
         self.is_asked
+    }
+
+    fn is_wanted(&self) -> bool {
+        self.is_asked || self.demand > Demand::None
     }
 
     /// Whether the last search is a recent one, after which only lab words were typed.
@@ -112,7 +120,12 @@ impl Schedule {
         match Weight::of_open_step(search.copy()) {
             Weight::Light => true,
             Weight::Trial => self.is_urgent(present, trail),
-            Weight::Heavy => self.is_asked || self.is_raised || present.player().is_step_spoilt(),
+            Weight::Heavy => {
+                let player = present.player();
+                let is_idle = |last: &Rc<Move>| present.now().since_us(last.at) >= FRESH_US;
+                let has_stopped = player.has_message() && trail.moves.last().is_some_and(is_idle);
+                self.is_wanted() || player.is_step_spoilt() || has_stopped
+            }
         }
     }
 
@@ -134,7 +147,8 @@ impl Schedule {
 
     /// Whether the search may end in an offer at once.
     pub(in crate::playthrough) fn is_urgent(&self, present: &Playthrough, trail: &Trail) -> bool {
-        if self.is_asked || self.is_raised || is_learner_stuck(present.player()) {
+        let player = present.player();
+        if self.is_wanted() || is_learner_stuck(player) || player.has_message() {
             return true;
         }
         if self.guide.needs_recovery()
@@ -142,7 +156,7 @@ impl Schedule {
         {
             return true;
         }
-        let open = present.player().current();
+        let open = player.current();
         let mut untried = trail.moves.iter().rev().take_while(|own| own.leads_on != Some(true));
         untried.any(|own| may_block_unasked(own, open))
             && trail.moves.last().is_some_and(|last| last.step < open)
@@ -161,7 +175,9 @@ impl Schedule {
         }
         let Some(search) = &mut self.search else { return };
         let Break(remedy) = search.advance(trail, past) else { return };
-        self.is_raised &= matches!(remedy, Remedy::Found { .. });
+        if !matches!(remedy, Remedy::Found { .. }) {
+            self.demand = Demand::None;
+        }
         let verdict = search.verdict.take();
         self.finding = Some(Finding { verdict, remedy, moves: self.searched_moves });
         self.search = None;
@@ -195,32 +211,29 @@ impl Schedule {
         let Some(command) = ended.last().filter(|command| !command.failed()) else { return };
         let typed =
             Action::Command { machine: command.terminal.clone(), text: command.line.clone() };
-        if self.is_raised && message.from != MessageFrom::Done && finding.repair().contains(&typed)
-        {
+        let is_offered = self.demand > Demand::None && finding.repair().contains(&typed);
+        if is_offered && message.from != MessageFrom::Done {
             self.objection = Some(message.number);
         }
     }
 
-    /// Raises the finding, if it is about the lab as it is and its time has come.
+    /// Raises the demand for the finding, if that is about the lab as it is.
     pub(in crate::playthrough) fn review(&mut self, present: &Playthrough) {
         let Some(finding) = self.finding.as_ref().filter(|_| self.is_current()) else { return };
         let open = present.player().current();
         let is_asked = std::mem::take(&mut self.is_asked);
-        let is_due = match &finding.remedy {
-            Remedy::Nothing => false,
-            Remedy::Fallback(_) => is_asked || self.guide.needs_recovery(),
+        let is_stuck = match &finding.remedy {
+            Remedy::Nothing => return,
+            Remedy::Fallback(_) => false,
             Remedy::Found { culprit, .. } => {
-                let begins_blocked =
-                    finding.blocked() == Some(open) && may_block_unasked(culprit, open);
-                is_asked
-                    || begins_blocked
-                    || self.guide.needs_recovery()
+                finding.blocked() == Some(open) && may_block_unasked(culprit, open)
                     || is_learner_stuck(present.player())
             }
         };
-        self.is_raised |= is_due;
-        if self.is_raised && finding.overrules_coach(present.player()) {
-            self.objection = Some(present.player().last_said());
+        if is_asked {
+            self.demand = Demand::Asked;
+        } else if is_stuck || self.guide.needs_recovery() {
+            self.demand = self.demand.max(Demand::Stuck);
         }
     }
 
@@ -230,7 +243,7 @@ impl Schedule {
 
     /// The move before which the offer would go back.
     pub(in crate::playthrough) fn turning_point(&self) -> Option<&Move> {
-        match &self.finding.as_ref().filter(|_| self.is_raised)?.remedy {
+        match &self.finding.as_ref()?.remedy {
             Remedy::Nothing => None,
             Remedy::Found { culprit, .. } | Remedy::Fallback(culprit) => Some(culprit),
         }
@@ -245,9 +258,11 @@ impl Schedule {
         &self,
         present: &Playthrough,
         trail: &Trail,
-    ) -> Option<Recovery> {
+    ) -> Option<(Recovery, Demand)> {
         let player = present.player();
-        let finding = self.finding.as_ref().filter(|_| !player.finished())?;
+        // An offer that is on the screen stays there during the next search.
+        let is_valid = self.is_current() || self.demand > Demand::None;
+        let finding = self.finding.as_ref().filter(|_| is_valid && !player.finished())?;
         let (way, blocked) = match &finding.remedy {
             Remedy::Found { fix, .. } => {
                 // The learner may just have passed that step in their own way.
@@ -264,7 +279,8 @@ impl Schedule {
             }
             Remedy::Fallback(_) | Remedy::Nothing => (Way::Unknown, None),
         };
-        Some(Recovery::new(way, blocked, self.turning_point()?, finding.fix(), player))
+        let offer = Recovery::new(way, blocked, self.turning_point()?, finding.fix(), player);
+        Some((offer, self.demand))
     }
 
     /// See [`History::solution`](crate::playthrough::History::solution).
@@ -288,15 +304,6 @@ impl Finding {
 
     fn repair(&self) -> &[Action] {
         self.fix().map_or(&[], |fix| &fix.repair)
-    }
-
-    /// Whether the coach is telling how to meet a line, in a step where that has failed on a copy.
-    /// What it says of a red line or of a mendable object is the offer's reason, and stays.
-    fn overrules_coach(&self, player: &Player) -> bool {
-        self.blocked() == Some(player.current())
-            && self.fix().is_some_and(|fix| !fix.is_mendable && fix.pointer.is_none())
-            && player.explained_line().is_some()
-            && !player.has_broken_line()
     }
 
     fn blocked(&self) -> Option<usize> {

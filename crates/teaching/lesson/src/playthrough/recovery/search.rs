@@ -4,6 +4,7 @@
 //! A *point* is the state before one of the moves that matter. The last point is the present.
 
 use super::fix::{Fix, Plan, Plans};
+use super::loss::Loss;
 use super::omission::Omission;
 use super::preparation::Preparation;
 use super::probe::{End, Probe, Tails, Verdict};
@@ -134,6 +135,9 @@ impl Search {
                 }
                 let state = preparation.copy.clone();
                 let Subject::Point(point) = *subject else {
+                    if let Some(plans) = &mut self.plans {
+                        plans.fix.loss = Loss::between(&self.states[&self.points.len()], &state);
+                    }
                     let probe = Probe::new(state, &trail.moves, Tails::Typed);
                     self.task = Task::Probe(Subject::Plan, probe.into());
                     return false;

@@ -126,7 +126,9 @@ impl<'a> Pair<'a> {
             values.filter(|v| !v.starts_with('-') && !is_command(v)).map(str::to_owned).collect()
         };
         let typed = values(&self.last.words);
-        let meant: Vec<String> = self.of_command().flat_map(|m| values(&m.words)).collect();
+        // With more values than the solution has, the error may be about those.
+        let meant = self.of_command().map(|meant| values(&meant.words));
+        let meant = Vec::from_iter(meant.filter(|own| own.len() + 1 >= typed.len()).flatten());
         // Another digit names another thing.
         let stem = |word: &str| letters(word).replace(|c: char| c.is_ascii_digit(), "");
         typed.iter().filter(|word| !meant.contains(word)).find_map(|word| {

@@ -42,15 +42,19 @@ impl Deploy {
         let file = MachineFile { machine, path };
         let former = labs.deployed?.workbench().file_text(&file)?;
         let present = labs.present.workbench().file_text(&file)?;
-        (former != present).then_some(Edit { deploy: self, former, present })
+        let solved = labs.goal.and_then(|goal| goal.workbench().file_text(&file));
+        let solved = solved.unwrap_or_default();
+        (former != present).then_some(Edit { deploy: self, former, present, solved })
     }
 }
 
-/// Two texts of a stack's file.
+/// The texts of a stack's file.
 pub(super) struct Edit {
     deploy: Deploy,
     former: String,
     present: String,
+    /// As the solution leaves it. A line that it has too is right work.
+    solved: String,
 }
 
 impl Edit {
@@ -78,7 +82,8 @@ impl Edit {
         for (index, (former, present)) in self.former.lines().zip(self.present.lines()).enumerate()
         {
             let (former, present) = (former.trim(), present.trim());
-            if former != present && !former.contains(SPECIAL) && !present.contains(SPECIAL) {
+            let is_slip = former != present && self.solved.lines().all(|it| it.trim() != present);
+            if is_slip && !former.contains(SPECIAL) && !present.contains(SPECIAL) {
                 scripts.push(format!("{}s|{present}|{former}|", index + 1));
             }
         }
