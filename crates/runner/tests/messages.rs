@@ -89,9 +89,7 @@ fn right_attempt_hears_of_no_mistake(line: &str) -> Result<(), Failed> {
 
 fn says_nothing_false(line: &str) -> Result<(), Failed> {
     let attempt: Value = serde_json::from_str(line)?;
-    let search = &mut lesson::History::search_at_once;
-    let Played { has_passed, messages, mut history, .. } =
-        Played::line(&root().join("lessons"), line, search).unwrap();
+    let Played { has_passed, messages, mut history, .. } = played(line);
     if let Some(words) = attempt["want"]["never_says"].as_str() {
         assert!(messages.iter().all(|said| !said.contains(words)), "{messages:#?}");
     }

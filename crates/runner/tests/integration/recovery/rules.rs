@@ -294,7 +294,9 @@ fn a_red_line_brings_the_offer_unasked() {
     let guard = "step a\nkeep file[path == /root/base] exists\n";
     let mut history = begin(&text("").replace("step a\n", guard));
     enter(&mut history, &["rm base"]);
-    assert!(history.recovery().is_some() && history.guidance().message.is_some());
+    let lab = history.playthrough();
+    assert!(history.recovery().is_some());
+    assert_eq!(history.guidance().message, lab.player().view(lab.workbench()).message);
 }
 
 #[test]

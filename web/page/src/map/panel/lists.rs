@@ -86,7 +86,7 @@ pub(super) fn inventory(props: &Props) -> Html {
             props,
             &service.name,
             Some(choice),
-            &[&count(language, picture, service), ports(picture, service).trim(), trouble],
+            &[&count(language, picture, service, true), ports(picture, service).trim(), trouble],
         ));
     }
     for lane in &picture.lanes {

@@ -2,6 +2,7 @@
 
 use super::detectors::detect;
 use super::diagnosis::{Diagnosis, Kind};
+use super::expiry::is_meant_to_change;
 use super::situation::{Advice, Situation};
 use super::timer::{FORGOTTEN_MS, STUCK_MS};
 use super::{Coach, Ground, command};
@@ -56,11 +57,14 @@ impl Coach {
         let is_outdated = matches!(by, Attempt::Answer(_)) && self.is_about_answer;
         let is_unchanged = !is_outdated && !has_changed_lab(judge, by);
         let keeps_cause = is_unchanged && self.standing_cause().is_some();
-        // A request that fails only shows the mistake that is on the screen already.
-        let is_symptom = is_unchanged
-            && self.has_named_mistake()
+        // A request or a right look that fails only shows the mistake that is on the screen.
+        let is_symptom = |done: &EndedCommand| {
+            let is_right_look = !is_meant_to_change(&done.finished) && judge.is_of_solution(world);
+            failed && (!done.sent.is_empty() || is_right_look)
+        };
+        let is_symptom = self.has_named_mistake()
             && self.ground.as_ref().is_some_and(|ground| !ground.is_of_look)
-            && judge.command_of(by).is_some_and(|done| failed && !done.sent.is_empty());
+            && judge.command_of(by).is_some_and(is_symptom);
         // A loop has many commands and is one line.
         let is_loop = same_line.as_ref().is_some_and(|own| own.command == command);
         // In a pipeline, a failure after a refusal only follows from the missing input.
@@ -175,9 +179,7 @@ fn has_changed_lab(judge: &Judge, by: Attempt<'_>) -> bool {
     let Some(EndedCommand { finished, .. }) = judge.command_of(by) else {
         return by == Attempt::Fault;
     };
-    let is_systemctl = name(&finished.words) == "systemctl";
-    let inputs = finished.changes_state || is_systemctl || terminal::is_fault(&finished.words);
-    finished.changed_files || inputs && !is_refused(finished)
+    finished.changed_files || is_meant_to_change(finished) && !is_refused(finished)
 }
 
 /// Whether the last command is a `grep` behind a command that has failed without output.

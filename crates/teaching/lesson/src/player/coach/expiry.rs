@@ -166,7 +166,7 @@ impl Coach {
 }
 
 /// Whether a command changes the lab when it works.
-fn is_meant_to_change(command: &Finished) -> bool {
+pub(super) fn is_meant_to_change(command: &Finished) -> bool {
     let words = &command.words;
     let is_docker = words.first().is_some_and(|program| program == "docker");
     is_docker && docker::changes_state(path(words))

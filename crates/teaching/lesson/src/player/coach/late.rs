@@ -12,7 +12,7 @@ impl Coach {
     /// Says what has become due. Whether the standing message may have changed.
     pub(crate) fn explain_late(&mut self, judge: &Judge, world: &dyn Environment) -> bool {
         let Some(stage) = self.timer.take(world.now()) else { return false };
-        if self.is_silent || judge.finished() || self.has_named_mistake() {
+        if self.is_silent || judge.finished() {
             return false;
         }
         // Her next command may be the other half of a right way.
@@ -22,7 +22,8 @@ impl Coach {
         if stage < Stage::Due && world.workbench().is_some_and(is_busy) {
             return false;
         }
-        let finding = self.find(judge, world).filter(|(it, _)| it.kind.may_be_told(judge));
+        let finding = if self.has_named_mistake() { None } else { self.find(judge, world) };
+        let finding = finding.filter(|(it, _)| it.kind.may_be_told(judge));
         let Some(diagnosis) = self.rank(judge, world, stage, finding) else { return false };
         self.timer.clear();
         self.deferred = None;
@@ -79,9 +80,12 @@ impl Coach {
         self.late_rule(judge, world).or(cause).or_else(fixed_text)
     }
 
-    /// A rule of the step about the cluster that came true only after the attempt.
+    /// A rule of the step about the cluster that came true only after the attempt, unless that
+    /// attempt has its message.
     fn late_rule(&self, judge: &Judge, world: &dyn Environment) -> Option<Diagnosis> {
-        let step = judge.step().filter(|_| judge.attempts > 0 && Kind::Rule.may_be_told(judge))?;
+        let is_answered = self.has_named_mistake() && self.last_attempt == judge.attempts;
+        let may_speak = judge.attempts > 0 && !is_answered && Kind::Rule.may_be_told(judge);
+        let step = judge.step().filter(|_| may_speak)?;
         let mut new = step.feedback.iter().enumerate().filter(|it| !self.shown.contains(&it.0));
         let fit = self.first_fit(&mut new, judge, world, Attempt::Fault, &|_| true)?;
         Some(Diagnosis::rule(Kind::Rule, fit))

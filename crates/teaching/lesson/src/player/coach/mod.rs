@@ -58,6 +58,8 @@ pub(super) struct Coach {
     pub(super) messages: Vec<Message>,
     /// The diagnosis of the newest message.
     newest: Option<Diagnosis>,
+    /// How many attempts the step had when the newest message came.
+    last_attempt: i64,
     /// Whether the newest message is the reply to an answer.
     is_about_answer: bool,
     /// The question whose answer gets its comment once the checks above it are met.
@@ -181,7 +183,7 @@ impl Coach {
         // A mistake that is made again has the same message, under a new number.
         self.messages.pop_if(|last| last.text == text && last.step == step);
         self.messages.push(Message { number, step, from, text, diagnosis: Vec::new() });
-        (self.newest, self.is_about_answer) = (None, false);
+        (self.newest, self.is_about_answer, self.last_attempt) = (None, false, judge.attempts);
         number
     }
 }

@@ -43,7 +43,7 @@ fn pattern(condition: &Condition) -> Option<&str> {
 
 impl Coach {
     /// The first of these numbered rules that holds and may speak. A message about the cluster that
-    /// stands already leaves the new attempt to the rules below it.
+    /// stands already gives way only to a rule about the new attempt.
     pub(super) fn first_fit(
         &self,
         rules: &mut dyn Iterator<Item = (usize, &Rule)>,
@@ -52,6 +52,7 @@ impl Coach {
         by: Attempt<'_>,
         may_speak: &dyn Fn(&Rule) -> bool,
     ) -> Option<Fit> {
+        let mut has_standing = false;
         for (number, rule) in rules {
             let is_due = |_: &Words| !is_about_early_answer(rule, judge) && may_speak(rule);
             let Some(words) = judge.holds(rule, world, by).filter(is_due) else {
@@ -62,8 +63,8 @@ impl Coach {
             else {
                 continue;
             };
-            let is_standing = self.standing_cause().is_some_and(|cause| cause.text == text);
-            if !is_standing || !rule.when.iter().all(Condition::outlasts_attempt) {
+            has_standing |= self.standing_cause().is_some_and(|cause| cause.text == text);
+            if !has_standing || !rule.when.iter().all(Condition::outlasts_attempt) {
                 return Some(Fit { number, rule: rule.clone(), words, text });
             }
         }

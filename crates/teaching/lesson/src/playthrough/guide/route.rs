@@ -27,7 +27,7 @@ pub(in crate::playthrough) fn commands(step: &Step) -> impl Iterator<Item = (&st
     step.console.entries.iter().filter_map(command)
 }
 
-fn command(entry: &Entry) -> Option<(&str, &str)> {
+pub(in crate::playthrough) fn command(entry: &Entry) -> Option<(&str, &str)> {
     let Action::Command { machine, text } = &entry.action else { return None };
     Some((machine, text))
 }

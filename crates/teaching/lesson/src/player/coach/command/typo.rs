@@ -126,12 +126,10 @@ impl<'a> Pair<'a> {
             values.filter(|v| !v.starts_with('-') && !is_command(v)).map(str::to_owned).collect()
         };
         let typed = values(&self.last.words);
-        // With more values than the solution has, the error may be about those.
-        let meant = self.of_command().map(|meant| values(&meant.words));
-        let meant = Vec::from_iter(meant.filter(|own| own.len() + 1 >= typed.len()).flatten());
+        let meant: Vec<String> = self.of_command().flat_map(|m| values(&m.words)).collect();
         // Another digit names another thing.
         let stem = |word: &str| letters(word).replace(|c: char| c.is_ascii_digit(), "");
-        typed.iter().filter(|word| !meant.contains(word)).find_map(|word| {
+        let mut slips = typed.iter().filter(|word| !meant.contains(word)).filter_map(|word| {
             let is_near = |right: &&String| {
                 let slips = distance(&letters(word), &letters(right));
                 slips <= (right.len() / 4).min(2)
@@ -144,7 +142,9 @@ impl<'a> Pair<'a> {
             let right = meant.iter().filter(is_near).min_by_key(|right| distance(word, right))?;
             let is_named = self.text.has_word(word);
             (!is_named).then(|| instead(word, right))
-        })
+        });
+        // Several such values are another way to write the command, as in a list with commas.
+        slips.next().filter(|_| slips.next().is_none())
     }
 
     /// The right words, with the command's own in another order.

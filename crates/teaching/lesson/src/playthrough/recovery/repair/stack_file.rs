@@ -2,6 +2,7 @@
 
 use super::services::of_stack;
 use super::{EarlierLine, Labs, Mend, Pointer, command, earlier_line};
+use crate::playthrough::guide;
 use crate::playthrough::trail::Move;
 use terminal::MachineFile;
 use terminal::sh::quote;
@@ -42,8 +43,9 @@ impl Deploy {
         let file = MachineFile { machine, path };
         let former = labs.deployed?.workbench().file_text(&file)?;
         let present = labs.present.workbench().file_text(&file)?;
-        let solved = labs.goal.and_then(|goal| goal.workbench().file_text(&file));
-        let solved = solved.unwrap_or_default();
+        let solutions = &labs.good.player().step()?.solutions;
+        let entries = solutions.iter().flat_map(|way| &way.entries);
+        let solved = entries.filter_map(|entry| Some(guide::command(entry)?.1)).collect();
         (former != present).then_some(Edit { deploy: self, former, present, solved })
     }
 }
@@ -53,7 +55,7 @@ pub(super) struct Edit {
     deploy: Deploy,
     former: String,
     present: String,
-    /// As the solution leaves it. A line that it has too is right work.
+    /// The commands of the solutions. A line that they write too is right work.
     solved: String,
 }
 
@@ -82,7 +84,7 @@ impl Edit {
         for (index, (former, present)) in self.former.lines().zip(self.present.lines()).enumerate()
         {
             let (former, present) = (former.trim(), present.trim());
-            let is_slip = former != present && self.solved.lines().all(|it| it.trim() != present);
+            let is_slip = former != present && !self.solved.contains(present);
             if is_slip && !former.contains(SPECIAL) && !present.contains(SPECIAL) {
                 scripts.push(format!("{}s|{present}|{former}|", index + 1));
             }
