@@ -336,5 +336,5 @@ fn a_long_quotation_keeps_its_wrong_word() {
     enter(&mut history, &[&format!("rm -f {names}\\\n  base fim")]);
     asked(&mut history);
     let said = history.recovery().unwrap().text;
-    assert!(said.contains("`rm -f velho1 … velho19 base fim`"), "{said}");
+    assert!(said.contains(&format!("`rm -f {names}base fim`")), "{said}");
 }

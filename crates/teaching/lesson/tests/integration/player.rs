@@ -395,9 +395,9 @@ fn a_command_without_a_majority_is_explained_before_and_after_ctrl_c() {
     let mut lab = begin("pt-BR", &step("web", ""));
     give(&mut lab, line("desligar node2; desligar node3"), 1);
     give(&mut lab, line("docker service create nginx"), 7);
-    assert!(shown(&lab).contains("só tem 1 de 3") && shown(&lab).contains("Ctrl+C"));
+    assert!(shown(&lab).contains("contar com 1 de 3") && shown(&lab).contains("Ctrl+C"));
     give(&mut lab, WorkbenchInput::Interrupt { machine: "node1".into() }, 1);
-    assert!(shown(&lab).ends_with("Sem maioria não há líder."), "{}", shown(&lab));
+    assert!(shown(&lab).ends_with("contar com 1 de 3."), "{}", shown(&lab));
 }
 
 #[test]
@@ -451,8 +451,7 @@ fn the_page_names_the_word_that_differs_from_the_solution() {
         ```solution\nroot@node1 $ docker network create -d overlay loja\n```\n";
     let mut lab = begin("pt-BR", step);
     give(&mut lab, line("docker network create -d overlay lojas"), 70);
-    let told = "A rede ficou com o nome `lojas`, e o passo pede `loja`. \
-        Remova com `docker network rm lojas` e crie de novo.";
+    let told = "A rede ficou com o nome `lojas`, e o passo pede `loja`.";
     assert_eq!(shown(&lab), told);
 }
 

@@ -9,7 +9,7 @@
 //! | `probe` | plays the remaining solutions on such a copy |
 //! | `repair` | derives commands from what differs between two labs |
 //! | `omission` | plays the learner's later inputs without the guilty one |
-//! | `offer`, `quotation`, `loss` | word the result and its cost |
+//! | `offer`, `loss` | word the result and its cost |
 //! | `files` | finds the files that going back takes away |
 //!
 //! **Invariant:** all of it runs on copies, and only in [`History::search_on`]. So it changes no
@@ -24,7 +24,6 @@ pub(super) mod offer;
 pub(super) mod omission;
 pub(super) mod preparation;
 pub(super) mod probe;
-mod quotation;
 mod repair;
 pub(super) mod schedule;
 pub(super) mod search;

@@ -3,7 +3,6 @@
 use super::fix::Fix;
 use super::loss::Loss;
 use super::omission::Extent;
-use super::quotation::quotation;
 use super::repair::Pointer;
 use crate::explanations::why::fault_done;
 use crate::player::Player;
@@ -84,13 +83,25 @@ impl Recovery {
                 .extend(sequel.filter(|_| lost.is_empty()).map(|own| kept(own.extent, language)));
         }
         let remedy = sentences.join(" ");
+        let trouble = match (blocked, input.as_deref()) {
+            (None, _) => say!(language => "way-back.unknown"),
+            (Some(step), None) => say!(language => "way-back.blameless", step = step + 1),
+            // The lesson has accepted that move, so only our solution is known to fail.
+            (Some(step), Some(deed)) if culprit.has_advanced && culprit.step < open => {
+                say!(language => "way-back.own-way", deed, step = step + 1)
+            }
+            (Some(step), Some(deed)) if step == open => say!(language => "way-back.blocked", deed),
+            (Some(step), Some(deed)) => {
+                say!(language => "way-back.blocked-later", deed, step = step + 1)
+            }
+        };
         Self {
             only_goes_back: way == Way::Return && pointer.is_none(),
             way,
             blocked,
             culprit: culprit.line().filter(|_| input.is_some()).map(str::to_owned),
             lost,
-            text: format!("{} {remedy}", trouble(input.as_deref(), blocked, open, language)),
+            text: format!("{trouble} {remedy}"),
             remedy,
             button: button(input.as_deref(), culprit, blocked.is_some(), language),
         }
@@ -105,15 +116,6 @@ impl Recovery {
     #[must_use]
     pub fn repair(&self) -> &[Action] {
         if let Way::Repair(commands) = &self.way { commands } else { &[] }
-    }
-}
-
-fn trouble(input: Option<&str>, blocked: Option<usize>, open: usize, language: Language) -> String {
-    let Some(step) = blocked else { return say!(language => "way-back.unknown") };
-    match input {
-        Some(input) if step == open => say!(language => "way-back.blocked", deed = input),
-        Some(input) => say!(language => "way-back.blocked-later", deed = input, step = step + 1),
-        None => say!(language => "way-back.blameless", step = step + 1),
     }
 }
 
@@ -171,7 +173,7 @@ fn blamed(culprit: &Move, player: &Player, language: Language) -> Option<String>
     }
     Some(match &culprit.doing {
         Doing::Line { text, terminal } => {
-            let line = quotation(text, &player.lesson().steps[culprit.step].solutions);
+            let line = quotation(text);
             // A lab word such as `desligar node2` names its machine itself.
             let is_lab_word =
                 command_line::single(text).is_some_and(|it| terminal::is_fault(&it.words));
@@ -186,4 +188,15 @@ fn blamed(culprit: &Move, player: &Player, language: Language) -> Option<String>
         Doing::Answer => say!(language => "way-back.deed.answer"),
         Doing::Other => say!(language => "way-back.deed.other"),
     })
+}
+
+/// The line as code in Markdown. Of a here-document it has only the command.
+fn quotation(line: &str) -> String {
+    let mut line = line.trim().replace("\\\n", " ");
+    // A backtick would end the quotation, so a substitution gets its other spelling.
+    while line.contains('`') {
+        line = line.replacen('`', "$(", 1).replacen('`', ")", 1);
+    }
+    let (first, rest) = line.split_once('\n').map_or((&*line, ""), |(first, _)| (first, "…"));
+    format!("`{}{rest}`", Vec::from_iter(first.split_whitespace()).join(" "))
 }

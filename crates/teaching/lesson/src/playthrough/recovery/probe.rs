@@ -5,11 +5,12 @@ use crate::checks::condition::Line;
 use crate::format::lesson::Step;
 use crate::playthrough::Playthrough;
 use crate::playthrough::trail::{Move, line_reads};
-use crate::script::Script;
 use crate::script::transcript::{Action, Entry, Transcript, Verb};
+use crate::script::{Next, Script};
 use api::Timestamp;
 use std::collections::{BTreeSet, VecDeque};
 use support::Rc;
+use terminal::WorkbenchInput;
 
 /// A lab in a mess may need longer than the step's own lines allow.
 const LEAST_PATIENCE_MS: u64 = 45_000;
@@ -176,7 +177,7 @@ pub(in crate::playthrough) struct Run {
     stage: Stage,
     /// The check lines that were open at some time.
     pub(in crate::playthrough) opened: BTreeSet<usize>,
-    /// Whether a change has failed for which the lesson shows no error.
+    /// Whether a change has failed for which the lesson shows no error, or a machine was off.
     pub(in crate::playthrough) was_refused: bool,
 }
 
@@ -219,6 +220,10 @@ impl Run {
                 let next = script.next(copy.workbench(), Some(copy.player()));
                 if script.endless().is_some() {
                     return Some(End::Unknown);
+                }
+                if let Next::Input(WorkbenchInput::Line { machine, .. }) = &next {
+                    let machine = copy.workbench().view().machine(machine);
+                    self.was_refused |= machine.is_some_and(|machine| !machine.powered);
                 }
                 let Some(happened) = copy.follow(next) else {
                     self.stage = Stage::Waiting(copy.now().after_us(patience_ms * 1000));

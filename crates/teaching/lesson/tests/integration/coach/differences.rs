@@ -30,37 +30,29 @@ fn told_when_stuck(learner: &Learner, line: &str) -> String {
 }
 
 #[test]
-fn each_wrong_value_is_named_with_its_fix_and_the_right_ones_are_not() {
+fn each_wrong_value_is_named_and_the_right_ones_are_not() {
     let learner = of_web(MANAGER, ASKED);
-    for (right, wrong, said, fix) in [
-        ("web", "shop", "got the name `shop`, and the step needs `web`", "service rm shop"),
-        ("--replicas 2", "", "`--replicas 1`, and the step needs `--replicas 2`", "service update"),
-        (
-            "81:80",
-            "82:80",
-            "`--publish 82:80`, and the step needs `--publish 81:80`",
-            "service update",
-        ),
-        ("-p 81:80", "", "lacks `81:80`", "service update"),
-        (":1.25", ":1.24", "has `nginx:1.24`", "service update"),
+    for (right, wrong, said) in [
+        ("web", "shop", "got the name `shop`, and the step needs `web`"),
+        ("--replicas 2", "", "`--replicas 1`, and the step needs `--replicas 2`"),
+        ("81:80", "82:80", "`--publish 82:80`, and the step needs `--publish 81:80`"),
+        ("-p 81:80", "", "lacks `81:80`"),
+        (":1.25", ":1.24", "has `nginx:1.24`"),
     ] {
-        let told = told(&learner, &format!("{CREATE} {}", RIGHT.replace(right, wrong)));
-        has(told.clone(), said);
-        has(told, fix);
+        has(told(&learner, &format!("{CREATE} {}", RIGHT.replace(right, wrong))), said);
     }
     assert_eq!(told(&learner, &format!("{CREATE} -e A=b {RIGHT}")), "");
     lacks(told(&learner, &format!("{CREATE} --name helper redis")), "`helper`");
 }
 
 #[test]
-fn a_command_that_docker_would_refuse_is_not_advised() {
+fn a_difference_is_named_and_its_repair_is_left_to_the_recovery() {
     let create = "docker network create -d overlay";
     let line = "network back exists as \"It is there\"";
     let learner = learner(MANAGER, "Create `back`.", line, &format!("{create} back"));
-    has(told(&learner, &format!("{create} bakc")), "docker network rm bakc");
-    let in_use = told(&learner, &format!("{create} bakc; {CREATE} --network bakc nginx"));
-    has(in_use.clone(), "got the name `bakc`");
-    lacks(in_use, "network rm");
+    let message = told(&learner, &format!("{create} bakc"));
+    has(message.clone(), "got the name `bakc`");
+    lacks(message, "network rm");
 }
 
 #[test]

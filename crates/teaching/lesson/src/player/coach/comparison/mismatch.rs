@@ -25,8 +25,6 @@ const KINDS: [Kind; 10] = [
 pub(super) struct Mismatch<'a> {
     pub(super) own: &'a Fact<'a>,
     pub(super) wanted: &'a Fact<'a>,
-    /// She has made the object in this step.
-    pub(super) is_new: bool,
     pub(super) what: What<'a>,
 }
 
@@ -104,7 +102,7 @@ impl<'a> Labs<'a> {
                 continue;
             }
             for (wanted, what) in self.differences(change, wanted) {
-                mismatches.push(Mismatch { own, wanted, is_new: change.old.is_none(), what });
+                mismatches.push(Mismatch { own, wanted, what });
             }
         }
         // A change that went to the wrong object also leaves the right one amiss.

@@ -5,12 +5,10 @@
 //! | `mismatch` | finds where her objects differ from a solution's |
 //! | `evidence` | keeps a mismatch only if a failing check is about it |
 //! | `phrase` | says it, and gives away no more than the step's text |
-//! | `fix` | advises a command, after trying it on a copy |
 //!
 //! The solutions are played once for each step, on a copy, and only after she has left them.
 
 mod evidence;
-mod fix;
 mod mismatch;
 mod phrase;
 
@@ -143,7 +141,7 @@ fn best_explanation(
     for mismatch in &found.mismatches {
         let weighed = evidence::of(mismatch, found.is_complete, judge, workbench);
         let Some((line, evidence)) = weighed else { continue };
-        let Some(diagnosis) = text.diagnosis(mismatch, line, evidence, workbench) else { continue };
+        let Some(diagnosis) = text.diagnosis(mismatch, line, evidence) else { continue };
         if evidence == Evidence::Sure {
             return Some((diagnosis, evidence));
         }

@@ -1,7 +1,6 @@
 //! A mismatch as "you have X, and the step needs Y", with no more of Y than the step's text has.
 
 use super::evidence::Evidence;
-use super::fix;
 use super::mismatch::{Mismatch, What};
 use crate::checks::condition::Kind;
 use crate::checks::eval::{CheckContext, NUMBERS};
@@ -10,9 +9,8 @@ use crate::checks::flags::{self, Setting};
 use crate::explanations::explain;
 use crate::format::lesson::Step;
 use crate::format::markdown::plain_blocks;
-use crate::player::coach::diagnosis::{Diagnosis, Part};
+use crate::player::coach::diagnosis::Diagnosis;
 use api::{Note, note};
-use terminal::Workbench;
 
 /// A longer value is a list or a program, which no sentence should repeat.
 const MAX_VALUE_BYTES: usize = 90;
@@ -60,9 +58,8 @@ impl StepText {
         mismatch: &Mismatch<'_>,
         line: usize,
         evidence: Evidence,
-        workbench: &Workbench,
     ) -> Option<Diagnosis> {
-        let Mismatch { own, wanted, what, .. } = *mismatch;
+        let Mismatch { own, wanted, what } = *mismatch;
         let value = match what {
             What::Kind | What::Name | What::Object(_) => file_name(&wanted.name),
             What::Machine => wanted.machine(),
@@ -96,10 +93,7 @@ impl StepText {
             What::Missing(wanted) => self.of_missing(own, wanted)?,
             What::Setting { own: setting, wanted } => self.of_setting(own, setting, wanted)?,
         };
-        let may_advise = is_named && evidence == Evidence::Sure;
-        let fix = if may_advise { fix::of(mismatch, workbench) } else { None };
-        let finding = Diagnosis::finding(phrase, line);
-        Some(Diagnosis { fix: fix.map(Part::Phrase).or(finding.fix.clone()), ..finding })
+        Some(Diagnosis::finding(phrase, line))
     }
 
     fn knows_option(&self, object: &Fact<'_>, setting: &Setting) -> bool {
