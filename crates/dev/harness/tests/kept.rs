@@ -12,6 +12,7 @@
 use course::editions::Released;
 use harness::kept::Outcome;
 use lesson::playthrough::replay::{Played, lesson_of, replay};
+use lesson::revision::Collector;
 use lesson::work::seen;
 use lesson::{Lesson, Work};
 use libtest_mimic::{Arguments, Trial};
@@ -66,6 +67,8 @@ fn main() {
     let mut trials = test_support::sweep::each(works[..newest].iter().map(opening));
     trials.extend(test_support::sweep::named(10, works[newest..].iter().map(opening), Trial::name));
     trials.extend(saving_again(works));
+    let revising = works.iter().map(|kept| trial(kept, "is revised", is_revised));
+    trials.extend(test_support::sweep::named(4, revising, Trial::name));
     let here = libtest_mimic::run(&arguments, trials);
     sim::alter(true);
     let altered = libtest_mimic::run(&arguments, saving_again(works));
@@ -138,6 +141,20 @@ fn opens(kept: &Kept) -> Result<(), String> {
         return Err(format!("it opens after {} steps of {}", player.current(), kept.reached));
     }
     Ok(())
+}
+
+/// The revision has only passed steps, and a summary exactly if the lesson was finished.
+fn is_revised(kept: &Kept) -> Result<(), String> {
+    let lesson = lesson(&kept.file)?;
+    let collector = Collector::new(&kept.file, &lesson).map_err(|error| error.to_string())?;
+    let Some(mut collector) = collector else { return Ok(()) };
+    let notes = std::iter::repeat_with(|| collector.step().unwrap()).flatten().next().unwrap();
+    let is_finished = kept.reached == lesson.steps.len();
+    let has_only_passed = notes.cards.iter().all(|card| card.step < kept.reached);
+    if has_only_passed && notes.summaries.len() == usize::from(is_finished) {
+        return Ok(());
+    }
+    Err(format!("after {} steps: {notes:?}", kept.reached))
 }
 
 /// The work opens as it was kept, and once more as this release saves it.

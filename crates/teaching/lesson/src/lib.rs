@@ -63,6 +63,7 @@ pub mod player;
 pub mod playthrough;
 mod position;
 pub mod rehearse;
+pub mod revision;
 pub mod script;
 pub mod story;
 pub mod work;

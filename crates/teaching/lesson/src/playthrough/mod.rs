@@ -13,7 +13,7 @@ mod checkpoint;
 mod driver;
 pub(crate) mod forecast;
 mod guidance;
-mod guide;
+pub(crate) mod guide;
 mod happened;
 mod history;
 mod journal;

@@ -60,10 +60,16 @@ impl Date {
         self.ms.div_euclid(60_000) + i64::from(self.zone)
     }
 
+    /// The number of the local day, counted from 1970.
+    #[must_use]
+    pub fn day_number(self) -> i64 {
+        self.local_minutes().div_euclid(24 * 60)
+    }
+
     /// The day, as it is written in Brazil.
     #[must_use]
     pub fn day(self) -> String {
-        let (year, month, day) = api::date(self.local_minutes().div_euclid(24 * 60));
+        let (year, month, day) = api::date(self.day_number());
         locale::say!("work.date", year, month = format!("{month:02}"), day = format!("{day:02}"))
     }
 

@@ -4,4 +4,5 @@ mod coach;
 mod player;
 mod rehearsal;
 mod releases;
+mod revision;
 mod stored;

@@ -13,7 +13,7 @@ mod bookmark;
 mod route;
 
 pub(super) use bookmark::Bookmark;
-pub(super) use route::{command, commands};
+pub(crate) use route::{GAP, command, commands};
 
 use super::Playthrough;
 use super::recovery::loss::Loss;

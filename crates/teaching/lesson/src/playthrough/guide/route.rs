@@ -7,7 +7,7 @@ use crate::script::transcript::{Action, Entry, Transcript};
 use terminal::command_line;
 
 /// What a command of the text has in the place of a word that the student must find.
-const GAP: &str = "___";
+pub(crate) const GAP: &str = "___";
 
 pub(super) struct Route {
     whole: Transcript,
@@ -23,11 +23,11 @@ pub(super) struct Tail {
 }
 
 /// The machine and the line of each command in a step's text.
-pub(in crate::playthrough) fn commands(step: &Step) -> impl Iterator<Item = (&str, &str)> {
+pub(crate) fn commands(step: &Step) -> impl Iterator<Item = (&str, &str)> {
     step.console.entries.iter().filter_map(command)
 }
 
-pub(in crate::playthrough) fn command(entry: &Entry) -> Option<(&str, &str)> {
+pub(crate) fn command(entry: &Entry) -> Option<(&str, &str)> {
     let Action::Command { machine, text } = &entry.action else { return None };
     Some((machine, text))
 }
