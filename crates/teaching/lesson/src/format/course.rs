@@ -82,6 +82,26 @@ pub struct Route {
     pub about: String,
     /// The files of the lessons that follow. Without any, the route goes on as the course does.
     pub further: Vec<String>,
+    /// The headings in that list.
+    pub headings: Vec<Heading>,
+}
+
+/// An item of a route's list that has only bold text: `- **Raft**`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Heading {
+    /// The bold text.
+    pub title: String,
+    /// The number of the route's lessons above it.
+    pub start: usize,
+}
+
+/// Lessons that are listed together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Section<'c> {
+    /// It is empty above a route's first heading.
+    pub title: &'c str,
+    /// The lessons' files.
+    pub files: Vec<&'c str>,
 }
 
 impl Route {
@@ -109,6 +129,12 @@ fn item(line: &str) -> Option<(&str, &str, &str)> {
     let (label, rest) = link.strip_prefix('[')?.split_once("](")?;
     let (file, rest) = rest.split_once(')')?;
     Some((label, file.trim_start_matches("./"), rest.trim_start_matches([':', ' '])))
+}
+
+/// The text of an indented item that is all bold.
+fn heading(raw: &str) -> Option<&str> {
+    let item = raw.strip_prefix(' ')?.trim().strip_prefix(['-', '*'])?.trim_start();
+    item.strip_prefix("**")?.strip_suffix("**").filter(|title| !title.contains("**"))
 }
 
 /// The byte at which the section about the course's end begins, or else the glossary.
@@ -163,6 +189,11 @@ impl Course {
                 }
             } else if in_glossary {
                 course.define(line, place, &mut found);
+            } else if let Some((title, route)) = heading(raw).zip(course.routes.last_mut())
+                && course.units.is_empty()
+            {
+                let start = route.files().count();
+                route.headings.push(Heading { title: title.to_owned(), start });
             } else if let Some((label, lesson, about)) = item(line) {
                 let depth = raw.len() - raw.trim_start().len();
                 let is_nested = course.units.is_empty() && depth > route_depth;
@@ -215,7 +246,7 @@ impl Course {
         let (label, file, about) = (label.to_owned(), file.to_owned(), about.to_owned());
         match self.units.last_mut() {
             Some(unit) => unit.lessons.push(file),
-            None => self.routes.push(Route { label, first: file, about, further: Vec::new() }),
+            None => self.routes.push(Route { label, first: file, about, ..Route::default() }),
         }
     }
 
@@ -249,6 +280,29 @@ impl Course {
     pub fn along<'c>(&'c self, route: &'c Route) -> Vec<&'c str> {
         let rest = self.lessons().skip_while(|file| *file != route.first).skip(1);
         route.files().chain(rest.filter(|_| route.further.is_empty())).collect()
+    }
+
+    /// A route's lessons under its own headings. Without a list of its own, and without a route,
+    /// the units are the sections.
+    #[must_use]
+    pub fn sections<'c>(&'c self, route: Option<&'c Route>) -> Vec<Section<'c>> {
+        let files = route.map_or_else(|| self.lessons().collect(), |route| self.along(route));
+        let own = route.filter(|route| !route.further.is_empty());
+        let mut sections: Vec<Section<'c>> = Vec::new();
+        for (place, file) in files.into_iter().enumerate() {
+            let title = match own {
+                Some(route) => {
+                    route.headings.iter().rfind(|it| it.start <= place).map(|it| &it.title)
+                }
+                None => self.unit_of(file).map(|unit| &unit.title),
+            };
+            let title = title.map_or("", String::as_str);
+            match sections.last_mut().filter(|last| last.title == title) {
+                Some(last) => last.files.push(file),
+                None => sections.push(Section { title, files: vec![file] }),
+            }
+        }
+        sections
     }
 
     /// The unit of a lesson's file.
@@ -286,6 +340,21 @@ mod tests {
         assert_eq!(routes, [["c.md", "a.md"], ["b.md", "c.md"]]);
         assert!(course.lessons().eq(["a.md", "b.md", "c.md"]));
         assert_eq!(found.iter().map(|it| it.place.line).collect::<Vec<_>>(), [3]);
+    }
+
+    #[test]
+    fn a_route_is_divided_by_its_headings_or_else_by_the_units() {
+        let text = "- [Curta](c.md): já\n  - **Raft**\n    - [B](b.md)\n    - [A](a.md)\n\
+                    - [Resto](b.md)\n## Um\n- [A](a.md)\n- [B](b.md)\n## Dois\n- [C](c.md)\n";
+        let (course, found) = Course::read(FILE, text, &|_| true);
+        assert_eq!((found, course.routes[0].about.as_str()), (vec![], "já"));
+        let listed = |route| {
+            let sections = course.sections(course.routes.get(route)).into_iter();
+            Vec::from_iter(sections.map(|it| format!("{}: {}", it.title, it.files.join(" "))))
+        };
+        assert_eq!(listed(0), [": c.md", "Raft: b.md a.md"]);
+        assert_eq!(listed(1), ["Um: b.md", "Dois: c.md"]);
+        assert_eq!(listed(2), ["Um: a.md b.md", "Dois: c.md"]);
     }
 
     #[test]
