@@ -119,6 +119,7 @@ fn the_file_editor_names_curly_quotes_and_straightens_them_on_request() -> Resul
     journey.click("#file")?;
     journey.commit("ports:\n  - “80:80”")?;
     journey.wait_for_text(".file", "A linha 2 tem aspas curvas")?;
+    ensure!(journey.has("#file:focus")?, "the warning has taken the cursor");
     journey.screenshot("curly-quotes", 360, 640)?;
     journey.click("[data-straighten]")?;
     journey.wait_until("file.value.endsWith('- \"80:80\"')")?;

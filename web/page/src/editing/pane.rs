@@ -198,7 +198,8 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
                 }
             </TextEditor>
             <Cursor {to} dispatch={dispatch.clone()} />
-            { curly.map(|curly| curly_quotes(props, at, curly)) }
+            // An absent block keeps its place, or Yew would rebuild the editor with its cursor.
+            { curly.map(|curly| curly_quotes(props, at, curly)).unwrap_or_default() }
             if let Some(in_file) = in_file {
                 { conflict(props, in_file) }
             } else if let Some(error) = error {
