@@ -67,14 +67,15 @@ async function bringSomeLanguage() {
 }
 
 // Repeats a download through any gap in the network. The document has the sentence for that, since
-// the catalogue may be what is missing.
+// the catalogue may be what is missing. It is taken now, before the page's program replaces it.
+const gapSentences = document.querySelector("#gap");
 async function outlastGaps(attempt) {
   const gap = Object.assign(document.createElement("div"), { className: "strip no-network" });
   gap.setAttribute("role", "status");
   try {
     return await transfer.insist(attempt, (error) => {
       if (error instanceof transfer.Absent || isOfOldBrowser(error)) throw error;
-      gap.textContent = document.querySelector(`#gap [lang="${root.lang}"]`)?.textContent;
+      gap.textContent = gapSentences?.querySelector(`[lang="${root.lang}"]`)?.textContent;
       if (!document.querySelector(".no-network")) document.body.prepend(gap);
     });
   } finally {
@@ -181,7 +182,6 @@ globalThis.deferred = {
     return this.loading ??= this.link(document.querySelector("link.deferred"));
   },
   async link(file) {
-    root.dataset.loading = "";
     try {
       const [program] = await Promise.all([
         file && outlastGaps(() => transfer.program(downloadOf(file), {})),
@@ -193,8 +193,6 @@ globalThis.deferred = {
       strip("gone", reason, say("page.reload"), () => location.reload());
       // The waiting actions cannot run in this page.
       await new Promise(() => {});
-    } finally {
-      delete root.dataset.loading;
     }
   },
 };
@@ -228,7 +226,7 @@ globalThis.download = (file, name) => {
 
 // A strip above the page with at most one thing to do. It needs nothing of the programs.
 globalThis.strip = (kind, text, label, act) => {
-  if (document.querySelector("." + kind)) return;
+  if (document.querySelector(".strip." + kind)) return;
   const strip = document.createElement("div");
   strip.className = "strip " + kind;
   strip.setAttribute("role", kind === "crash" ? "alert" : "status");

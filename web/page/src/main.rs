@@ -21,6 +21,7 @@ mod map;
 mod picture;
 mod platform;
 mod rehearsing;
+mod revision;
 mod shared;
 mod state;
 mod storage;

@@ -80,6 +80,7 @@ impl Worker {
             ToWorker::Export(export) => tools.class.export(export),
             ToWorker::HandOut(text) => tools.last_opened.hand_out(&text),
             ToWorker::Certify(input) => tools.class.certify(input),
+            ToWorker::Revise(works) => tools.revision.collect(works),
             ToWorker::Build(own, way) => building::build(&own, way),
             ToWorker::Draft(origin) => news.push(writing::draft(origin, &lab.source)),
             ToWorker::AddStep(recipe, text) => news.push(writing::add_step(recipe, &text)),

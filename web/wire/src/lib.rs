@@ -101,6 +101,8 @@ pub enum ToWorker {
     ShareSight(Sight),
     /// A student's works are graded for a certificate.
     Certify(ClassInput),
+    /// The notes for a revision are wanted of this file of a student's works.
+    Revise(String),
     /// The class that is shown is wanted as a file.
     Export(Export),
     /// A lesson's text is to be checked, and prepared for a class.
@@ -157,6 +159,7 @@ impl ToWorker {
             Self::Language(_)
                 | Self::Count(_)
                 | Self::Certify(_)
+                | Self::Revise(_)
                 | Self::Export(_)
                 | Self::HandOut(_)
                 | Self::Build(..)
@@ -245,6 +248,7 @@ pub enum FromWorker {
     Counted(Counted),
     /// Like `Counted`, for a certificate.
     Certified(Counted),
+    Revised(Collected),
     /// A text to write on: its file, the text.
     Draft(String, String),
     /// The text with a recipe's step, and the place of that step.
@@ -419,8 +423,31 @@ pub enum Export {
 pub enum Purpose {
     Download,
     Certificate,
+    Revision,
     /// It is downloaded, and its student then leaves this browser.
     Leaving,
+}
+
+impl Purpose {
+    /// Whether the student gets the file.
+    #[must_use]
+    pub const fn is_download(self) -> bool {
+        matches!(self, Self::Download | Self::Leaving)
+    }
+}
+
+/// How far the notes for a revision are.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Collected {
+    Running {
+        done: usize,
+        all: usize,
+    },
+    Done {
+        notes: lesson::revision::Notes,
+        /// The files of the lessons whose works could not be replayed.
+        failed: Vec<String>,
+    },
 }
 
 /// A change of the work, which the page keeps.

@@ -164,7 +164,7 @@ impl Part {
             "way-back",
             "why",
         ];
-        const TOOLS: [&str; 15] = [
+        const TOOLS: [&str; 16] = [
             "certificate",
             "class",
             "draft",
@@ -175,6 +175,7 @@ impl Part {
             "page.hand-out",
             "page.recipe",
             "page.rehearsal",
+            "page.revision",
             "page.teachers",
             "paper",
             "proof",

@@ -29,6 +29,7 @@ fn back_forward_and_a_new_tab_lead_to_each_view() -> Result<()> {
     run(&journey, "echo meu trabalho", "meu trabalho")?;
     journey.click("[data-lesson-menu]")?;
     shows(HOME)?;
+    journey.choose_route(1)?;
     let link = "return document.querySelector(\"a[data-open-lesson='jobs.md']\").href";
     let link = journey.script(link, &json!([]))?;
     journey.pick("[data-open-lesson='jobs.md']")?;

@@ -22,24 +22,26 @@ fn the_first_screen_leads_to_the_hours_lesson_and_to_the_first_containers() -> R
 }
 
 #[test]
-fn the_home_names_the_hours_lesson_and_has_no_filler() -> Result<()> {
-    const DOOR: &str = ".home [data-door='servicos-em-uma-hora.md']";
+fn the_home_opens_on_the_lessons_of_the_course_page() -> Result<()> {
+    const HOUR: &str = ".home li > [data-open-lesson='servicos-em-uma-hora.md']";
     let journey = Journey::start()?;
-    journey.viewport(1920, 1080)?;
+    journey.viewport(1366, 650)?;
     journey.goto("?tela=curso")?;
     journey.see("[data-simulator=here] .home")?;
-    in_view(&journey, ".unit li:nth-child(5)")?;
-    journey.viewport(1366, 650)?;
-    for door in ["[data-free-lab]", "[data-draw-night='2']", "[data-rehearsal-door]"] {
-        in_view(&journey, door)?;
+    for part in ["[data-free-lab]", "[data-draw-night='2']", "[data-rehearsal-door]"] {
+        in_view(&journey, part)?;
     }
-    for (width, height) in [(1366, 650), (360, 640)] {
-        journey.viewport(width, height)?;
-        in_view(&journey, "[data-go-on]")?;
-        in_view(&journey, DOOR)?;
+    // It is the fifth lesson.
+    in_view(&journey, "[data-open-lesson='conflito-de-porta.md']")?;
+    for heading in ["Routing Mesh", "Criando Gerentes", "Raft na prática", "Restrição de Serviços"]
+    {
+        journey.wait_for_text("[data-listed-route]", heading)?;
     }
-    journey.wait_for_text(DOOR, "em uma hora")?;
-    journey.click(DOOR)?;
+    journey.viewport(360, 640)?;
+    for part in ["[data-go-on]", "[data-revise]", HOUR] {
+        in_view(&journey, part)?;
+    }
+    journey.click(HOUR)?;
     journey.wait_for_text("[data-pane=lesson] h1", "em uma hora")
 }
 
@@ -86,11 +88,10 @@ fn a_route_has_its_own_next_lesson_and_shares_what_is_done() -> Result<()> {
     journey.script("localStorage.setItem('enxame.progress', 'compose.md 9')", &json!([]))?;
     open(&journey, "")?;
     journey.click("[data-lesson-menu]")?;
-    journey.wait_for_text(".route", "1 de 12 lições")?;
-    ensure!(journey.text(".route .tn")? == "1 de 12 lições", "a route adds up its hours");
-    journey.wait_for_text(".route + .route", "1 de 58 lições")?;
+    journey.wait_for_text("[data-listed-route]", "1 de 58 lições")?;
     journey.wait_for_text("[data-go-on]", "Visita guiada")?;
-    journey.click(".route")?;
+    journey.choose_route(0)?;
+    journey.wait_for_text("[data-listed-route]", "1 de 12 lições")?;
     journey.wait_for_text("[data-go-on]", "Os primeiros contêineres")?;
     journey.reload()?;
     journey.press("[data-go-on]")?;
@@ -100,7 +101,7 @@ fn a_route_has_its_own_next_lesson_and_shares_what_is_done() -> Result<()> {
     open(&journey, "?licao=conexao-nao-segura")?;
     ensure!(!journey.has("[data-before]")?, "a skipped lesson is recommended");
     journey.click("[data-lesson-menu]")?;
-    journey.wait_for_text(".route:has(:checked)", "Um site no meu servidor")
+    journey.wait_for_text("[data-route] :checked", "Um site no meu servidor")
 }
 
 #[test]
@@ -129,7 +130,7 @@ fn a_route_that_a_search_finds_is_chosen_with_its_lesson() -> Result<()> {
     journey.press("[data-found-route] [data-open-lesson='o-servico-nao-sobe.md']")?;
     journey.wait_for_text("[data-pane=lesson] h1", "O serviço não sobe")?;
     journey.click("[data-lesson-menu]")?;
-    journey.wait_for_text(".route:has(:checked)", "Herdei um swarm")
+    journey.wait_for_text("[data-route] :checked", "Herdei um swarm")
 }
 
 #[test]

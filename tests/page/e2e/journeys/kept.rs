@@ -114,7 +114,7 @@ fn opens_whole(file: &Path) -> Result<()> {
     }
     if let Some(route) = all["route"].as_str() {
         journey.click("[data-lesson-menu]")?;
-        journey.wait_for_text(".route:has(:checked)", route)?;
+        journey.wait_for_text("[data-route] :checked", route)?;
     }
     if !all["recorded"].is_null() {
         the_recording_goes_on(&journey, &all["recorded"])?;

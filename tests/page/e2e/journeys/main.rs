@@ -48,6 +48,7 @@ mod recording;
 mod recovery;
 mod releases;
 mod reports;
+mod revision;
 mod safari;
 mod safe_defaults;
 mod scorm;
@@ -76,7 +77,6 @@ const FIRST_SERVICE: &str = "?licao=primeiro-servico";
 /// Opens the lesson on overlay networks from the list, with its first terminal; that one's field.
 fn open_overlay_lesson(journey: &Journey) -> Result<&'static str> {
     journey.click("[data-lesson-menu]")?;
-    journey.wait_until("document.querySelectorAll('[data-open-lesson]').length > 20")?;
     journey.pick("[data-open-lesson=\"overlay-e-dns.md\"]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
     let field = "[data-terminal-input=manager1]";

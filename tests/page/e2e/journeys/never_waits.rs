@@ -68,11 +68,11 @@ fn the_lab_goes_on_while_a_teachers_screen_waits_for_its_code() -> Result<()> {
     open_node1(&journey)?;
     journey.click("[data-lesson-menu]")?;
     journey.click("[data-teachers]")?;
-    journey.see(".no-network")?;
+    journey.wait_for_text(".no-network", "a conexão caiu")?;
     journey.click("[data-to-lab]")?;
     run(&journey, "echo $((6 * 7))", "42")?;
     journey.block(&[]);
-    journey.wait_until("!document.querySelector('.no-network, [data-loading]')")?;
+    journey.wait_until("!document.querySelector('.no-network, .downloading')")?;
     journey.settle();
     ensure!(journey.has(FIELD)?, "the late screen has replaced the lab");
     journey.click("[data-lesson-menu]")?;
@@ -80,6 +80,40 @@ fn the_lab_goes_on_while_a_teachers_screen_waits_for_its_code() -> Result<()> {
     journey.see("[data-teach=write]")?;
     ensure!(!journey.has(".crash")?, "{}", journey.text(".crash")?);
     Ok(())
+}
+
+/// Every build has the tools' texts in a file of their own.
+const TOOLS: &str = ".tools.txt";
+
+#[test]
+fn a_slow_screen_says_that_it_is_coming_and_does_not_replace_a_later_choice() -> Result<()> {
+    let journey = Journey::start()?;
+    journey.hold(Some(TOOLS));
+    journey.goto("?tela=curso")?;
+    journey.press("[data-teachers]")?;
+    journey.wait_for_text(".downloading", "Baixando")?;
+    journey.click("[data-draw-night]")?;
+    journey.see("[data-lesson^=plantao]")?;
+    journey.hold(None);
+    journey.wait_until("texts.files['texts/pt.tools.txt']")?;
+    journey.settle();
+    ensure!(journey.has("[data-lesson^=plantao]")?, "the late screen has replaced the incident");
+    Ok(())
+}
+
+#[test]
+fn a_screen_that_the_host_no_longer_has_offers_a_reload() -> Result<()> {
+    let journey = Journey::start()?;
+    // The page asks once more, past the browser's cache.
+    for _ in 0..2 {
+        journey.refuse_once(TOOLS, 404, "");
+    }
+    journey.goto("?tela=curso")?;
+    journey.see(".home")?;
+    journey.script("document.querySelector('.home h2').className = 'gone'", &json!([]))?;
+    journey.click("[data-teachers]")?;
+    journey.wait_for_text(".strip.gone", "versão nova")?;
+    journey.see(".strip.gone button")
 }
 
 #[test]

@@ -122,5 +122,5 @@ fn a_login_page_or_a_cut_in_place_of_any_download_is_retried() -> Result<()> {
     journey.wait_for_text("[data-pane=lesson] h1", "Redes overlay e DNS")?;
     ensure!(journey.unmet_refusals().is_empty() && !journey.has("[data-notice], .crash")?);
     journey.click("[data-lesson-menu]")?;
-    journey.wait_until("document.querySelectorAll('[data-open-lesson]').length > 20")
+    journey.see("[data-open-lesson='constraints.md']")
 }

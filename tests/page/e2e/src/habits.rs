@@ -141,8 +141,24 @@ impl Journey {
         Ok(())
     }
 
-    /// Clicks something of the home, after opening the fold in which it may stand.
+    /// Lets the home list the route at this place of its selector.
+    pub fn choose_route(&self, place: usize) -> Result<()> {
+        self.see("[data-route]")?;
+        let choose = "const list = document.querySelector('[data-route]');
+            list.selectedIndex = arguments[0];
+            list.dispatchEvent(new Event('change', { bubbles: true }));";
+        self.script(choose, &json!([place]))?;
+        self.see(&format!("[data-listed-route='{place}']"))
+    }
+
+    /// Clicks something of the home. It may stand in a fold, or only in the whole course.
     pub fn pick(&self, css: &str) -> Result<()> {
+        if css.starts_with("[data-open-lesson") {
+            self.see(".home")?;
+            if !self.has(css)? && self.has("[data-route]")? {
+                self.choose_route(1)?;
+            }
+        }
         self.see(css)?;
         let fold = format!(".tucked:not([open]):has({css}) > summary");
         if self.has(&fold)? {

@@ -22,7 +22,8 @@ use crate::state::{Action, Panes, State, TYPE_ANYWHERE, reduce};
 use crate::teaching::building::Building;
 use crate::widgets::{send, yes};
 use crate::{
-    certificate, editing, learning, map, rehearsing, storage, teaching, terminal, timeline,
+    certificate, editing, learning, map, rehearsing, revision, storage, teaching, terminal,
+    timeline,
 };
 use clock::Clock;
 use gloo::events::EventListener;
@@ -56,6 +57,7 @@ pub(crate) struct App {
     /// The parts of the lesson to bring into view when the simulator's answer is drawn.
     reveal: Vec<Part>,
     focus: focus::Keeper,
+    is_own_device: bool,
     /// The bars of a small screen as they were drawn last.
     bars: Option<Bars>,
     _drops: drop::Drops,
@@ -74,6 +76,7 @@ struct Senders {
     time: Callback<timeline::Action>,
     teaching: Callback<teaching::Action>,
     certificate: Callback<certificate::Action>,
+    revision: Callback<revision::Action>,
     rehearsing: Callback<rehearsing::Action>,
 }
 
@@ -88,6 +91,7 @@ impl Senders {
             time: dispatch.reform(Action::Time),
             teaching: dispatch.reform(Action::Teach),
             certificate: dispatch.reform(Action::Certify),
+            revision: dispatch.reform(Action::Revise),
             rehearsing: dispatch.reform(Action::Rehearse),
         }
     }
@@ -100,7 +104,7 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let dispatch = ctx.link().callback(|action| action);
         let language = language();
-        storage::Seat::sit_down();
+        let is_own_device = storage::Seat::sit_down().owns_device();
         let kept = |name| storage::setting(name).unwrap_or_default();
         let mut state = State::default();
         state.shared.language = language;
@@ -136,6 +140,7 @@ impl Component for App {
             aim_again: false,
             reveal: Vec::new(),
             focus: focus::Keeper::default(),
+            is_own_device,
             bars: None,
             _drops: drops,
             _viewport: resizes,
@@ -214,6 +219,7 @@ impl Component for App {
         let language = shared.language;
         let seconds = shared.frame.now.0 / 1_000_000;
         let layout = state.window.layout(shared);
+        let shows_name_row = !shared.projector && !self.is_own_device;
         html! {
             <div class="app" data-tab={shared.tab.name()} data-ready="true"
                 data-writing={state.teaching.open_draft().map(|_| "true")}
@@ -235,13 +241,16 @@ impl Component for App {
                 }
                 { self.bar(seconds) }
                 <Notices {language} notices={shared.notices.clone()} dropping={state.dropping}
-                    student={self.student_to_show().filter(|_| !shared.projector)}
+                    student={self.student_to_show().filter(|_| shows_name_row)}
                     past={shared.frame.past.then_some(shared.frame.now)}
                     stands={state.absence.stands() && shared.screen == Screen::Lab}
                     simulator={state.simulator.clone()} dispatch={self.dispatch.clone()} />
                 { self.screen(seconds) }
                 { self.hand_out_dialog().unwrap_or_default() }
                 { self.player().unwrap_or_default() }
+                if self.waiting.is_awaited() || self.effects.is_fetching() {
+                    <p class="downloading" role="status">{ text!(language => "page.downloading") }</p>
+                }
                 <Voice spoken={shared.spoken.clone()} />
             </div>
         }
@@ -282,7 +291,7 @@ fn kept_panes() -> Option<Panes> {
 impl App {
     /// Reduces actions and runs their effects until nothing follows. Whether something changed.
     fn apply(&mut self, actions: Vec<Action>) -> bool {
-        let mut queue = VecDeque::from(self.waiting.release());
+        let mut queue = VecDeque::from(self.waiting.release(self.state.shared.screen));
         queue.extend(actions);
         let (mut changed, mut stirs) = (false, false);
         let shared = &self.state.shared;
@@ -290,7 +299,10 @@ impl App {
         let spoken = shared.sentences_spoken();
         let stood = self.state.absence.stands();
         while let Some(action) = queue.pop_front() {
-            let Some(action) = self.waiting.admit(action, &self.dispatch) else { continue };
+            let Some(action) = self.waiting.admit(action, &self.dispatch) else {
+                changed = true;
+                continue;
+            };
             let is_time = matches!(action, Action::Tick(_) | Action::Rested(_) | Action::Heard(_));
             changed |= !is_time;
             // The simulator sends a frame for each tick, and only its parts tell what is new.
@@ -326,7 +338,7 @@ impl App {
             self.clock.stir(&self.dispatch);
         }
         // Until the waiting actions have run, a reload needs the address that led to them.
-        if changed && self.waiting.is_empty() {
+        if changed && !self.waiting.is_awaited() {
             self.history.name(self.place(), self.effects.coming().is_some());
         }
         changed
@@ -340,6 +352,8 @@ impl App {
             | Screen::Teachers
             | Screen::Class
             | Screen::Certificate
+            | Screen::Revision
+            | Screen::Summary
             | Screen::Rehearsal
             | Screen::Builder) => Destination::Screen(screen),
         }

@@ -8,7 +8,6 @@ use crate::certificate::CertificateScreen;
 use crate::editing::FilesPane;
 use crate::home::Home;
 use crate::learning::{Coach, Forming, LessonPane, countdown, gate};
-use crate::lessons;
 use crate::map::{Map, Player};
 use crate::platform::{deferred, frame};
 use crate::rehearsing::rehearsal;
@@ -20,6 +19,7 @@ use crate::teaching::{builder, class_pane, recorder_pane, teachers};
 use crate::terminal::Terminals;
 use crate::timeline::Timeline;
 use crate::widgets::prose;
+use crate::{lessons, revision};
 use lesson::format::markdown::plain_blocks;
 use lesson::work::Student;
 use locale::text;
@@ -34,10 +34,10 @@ impl App {
             Screen::Home => html! {
                 <Home {language} file={self.file()} title={self.title()} dispatch={&to.page}
                     solved_incidents={learning.on_call.solved()}
-                        progress={learning.progress.clone()}
+                    progress={learning.progress.clone()}
                     kept={self.state.home.clone()} student={shared.student.clone()}
                     lab={Destination::Lab(self.effects.slot())}
-                    is_used={self.effects.has_work()} is_unfolded={learning.is_course_unfolded} />
+                    is_used={self.effects.has_work()} />
             },
             Screen::Teachers => deferred::run(|| teachers(language, &to.teaching)),
             Screen::Rehearsal => {
@@ -51,6 +51,9 @@ impl App {
                 deferred::run(|| class_pane(language, &teaching.class.counted, &to.teaching))
             }
             Screen::Certificate => deferred::run(|| self.certificate()),
+            screen @ (Screen::Revision | Screen::Summary) => deferred::run(|| {
+                revision::screen(&self.prose(), screen, &self.state.revision, &to.revision)
+            }),
         }
     }
 
@@ -116,6 +119,7 @@ impl App {
             Screen::Teachers => text!(language => "page.teachers"),
             Screen::Class => text!(language => "page.grade-class"),
             Screen::Certificate => text!(language => "page.my-certificate"),
+            screen @ (Screen::Revision | Screen::Summary) => revision::title(language, screen),
             Screen::Rehearsal => text!(language => "page.rehearsal"),
             Screen::Builder => text!(language => "page.build"),
             Screen::Gate => &self.state.learning.gate.title,
@@ -140,7 +144,8 @@ impl App {
                     { self.lesson() }
                     <Coach context={self.prose()} lesson={frame.lesson.clone()} {seconds}
                         edits={self.state.shows_editor()} can_explain={frame.can_explain}
-                        is_asked_for={self.state.window.shows_step}
+                        is_asked_for={self.state.window.shows_step} replayed={frame.playing}
+                        is_small={self.state.window.small.is_some()}
                         hang={frame.hang.clone()} undone={frame.undone.clone()}
                         dispatch={&to.learning} />
                 </div>

@@ -1,15 +1,25 @@
 //! The actions that wait for the page's [deferred code](deferred). The lab goes on meanwhile.
 
 use crate::platform::deferred;
+use crate::shared::{Intent, Screen};
 use crate::state::Action;
 use yew::Callback;
 
 #[derive(Default)]
-pub(super) struct Waiting(Vec<Action>);
+pub(super) struct Waiting {
+    actions: Vec<Action>,
+    /// The student has gone elsewhere since the last of them.
+    is_superseded: bool,
+}
 
 impl Waiting {
     pub(super) const fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.actions.is_empty()
+    }
+
+    /// Whether the student still waits for what was asked.
+    pub(super) const fn is_awaited(&self) -> bool {
+        !self.is_empty() && !self.is_superseded
     }
 
     /// Gives the action back if it can run now.
@@ -18,10 +28,7 @@ impl Waiting {
             return Some(action);
         }
         if !action.is_deferred() {
-            // Going there once more keeps a late screen from replacing this later choice.
-            if matches!(action, Action::Go(_)) && !self.is_empty() {
-                self.0.push(action.clone());
-            }
+            self.is_superseded |= action.is_navigation();
             return Some(action);
         }
         if self.is_empty() {
@@ -31,12 +38,19 @@ impl Waiting {
                 dispatch.emit(Action::Loaded);
             });
         }
-        self.0.push(action);
+        self.actions.push(action);
+        self.is_superseded = false;
         None
     }
 
-    /// The actions that can run by now, in their order.
-    pub(super) fn release(&mut self) -> Vec<Action> {
-        if deferred::is_loaded() { std::mem::take(&mut self.0) } else { Vec::new() }
+    /// The actions that can run by now, in their order. They may hold a dropped file, so none is
+    /// discarded. After a later choice, the last one returns to the `shown` screen.
+    pub(super) fn release(&mut self, shown: Screen) -> Vec<Action> {
+        if !deferred::is_loaded() || self.is_empty() {
+            return Vec::new();
+        }
+        let Self { mut actions, is_superseded } = std::mem::take(self);
+        actions.extend(is_superseded.then_some(Action::Page(Intent::Screen(shown))));
+        actions
     }
 }

@@ -38,8 +38,11 @@ pub(super) fn line(props: &super::Props) -> Html {
             (text!(language => "page.simulator-work"), Some(*percent))
         }
     };
+    let is_late = props.simulator == Simulator::Waiting || props.wait != Wait::Nothing;
+    let is_awaited = props.stuck || is_late && props.simulator != Simulator::Here;
     html! {
-        <div class={if text.is_empty() { "loading off" } else { "loading" }}>
+        <div class={if text.is_empty() { "loading off" } else { "loading" }}
+            data-awaited={is_awaited.then_some("")}>
             <span class="say" role="status" data-simulator-status="">{ text }</span>
             if let Some(percent) = percent {
                 <span class="tn" aria-hidden="true">{ format!("{percent} %") }</span>

@@ -8,7 +8,7 @@ use crate::shared::{Destination, Intent, LabCommand, Notice, Screen};
 use crate::state::Action;
 use crate::storage::{self, Seat, Slot, exams, tab};
 use crate::teaching::building::Build;
-use crate::{map, rehearsing, teaching};
+use crate::{map, rehearsing, revision, teaching};
 use api::Release;
 use lesson::Lesson;
 use lesson::work::{self, LESSON_LINK, LINK};
@@ -146,6 +146,9 @@ impl Effects {
             Destination::Lab(slot) if can_open(&slot) => Action::labs(LabCommand::Open(slot)),
             Destination::Lab(_) => Action::Notice(Notice::NotKeptHere),
             Destination::Screen(Screen::Certificate) => Action::Page(Intent::Certificate),
+            Destination::Screen(screen @ (Screen::Revision | Screen::Summary)) => {
+                Action::Revise(revision::Action::Open(screen))
+            }
             Destination::Screen(Screen::Builder) => {
                 Action::Teach(teaching::Action::Build(Build::Open))
             }

@@ -47,7 +47,7 @@ use crate::teaching::draft::Write;
 use crate::teaching::open_class::Grade;
 use crate::teaching::recording::Record;
 use crate::teaching::{self, writer};
-use crate::{certificate, learning, lessons, rehearsing, terminal};
+use crate::{certificate, learning, lessons, rehearsing, revision, terminal};
 use ::terminal::WorkbenchInput;
 use gloo::events::EventListener;
 use lesson::format::bundle::in_document;
@@ -182,6 +182,11 @@ impl Effects {
         self.link.is_answering()
     }
 
+    /// Whether a lesson's text is being downloaded.
+    pub(crate) const fn is_fetching(&self) -> bool {
+        self.fetching.is_some()
+    }
+
     /// The action for a simulator that has begun or ceased to be stuck.
     pub(crate) fn watch(&mut self) -> Option<Action> {
         self.link.watch(dom::milliseconds()).map(Action::Stuck)
@@ -200,6 +205,7 @@ impl Effects {
             Effect::Keep(name, value) => _ = storage::set_setting(name, &value),
             Effect::Download { name, text } => self.out.extend(download(&name, &text)),
             Effect::KeepHelp(help) => self.open_lab().keep_help(help),
+            Effect::KeepRevised(mark) => deferred::run(|| mark.store()),
             Effect::CountWorks => self.count_works(),
             Effect::Copy(text) => dom::copy(&text),
             Effect::KeepUnsaved(texts) => storage::set_unsaved(self.open_lab().slot(), &texts),
@@ -324,6 +330,9 @@ impl Effects {
             FromWorker::Browser => Action::Page(Intent::Mode(Mode::Browser)),
             FromWorker::Certified(counted) => {
                 Action::Certify(certificate::Action::Counted(counted))
+            }
+            FromWorker::Revised(collected) => {
+                Action::Revise(revision::Action::Collected(collected))
             }
             FromWorker::Notice(notice) => Action::Notice(notice.into()),
             FromWorker::Counted(counted) => {

@@ -2,13 +2,13 @@
 
 use super::{Effects, download};
 use crate::lessons::own_course;
-use crate::platform::frame;
+use crate::platform::{deferred, frame};
 use crate::shared::{HandIn, Intent, LabCommand, Notice, Screen, WorkCommand};
 use crate::state::Action;
 use crate::storage::portfolio::{Entry, Gathered, InHand};
 use crate::storage::rule::Summary;
 use crate::storage::{self, Attempts, Journal, Open, Save, Seat, Slot, Unread};
-use crate::{certificate, home, learning, lessons};
+use crate::{certificate, home, learning, lessons, revision};
 use gloo_timers::future::TimeoutFuture;
 use lesson::Work;
 use lesson::work::{self, Student};
@@ -255,7 +255,7 @@ impl Effects {
         let left_out = Seat::present().not_downloaded(&self.downloaded).len();
         // The student has been asked about the open lab's text.
         let mut unsaved = Seat::present().with_unsaved_text();
-        unsaved.retain(|slot| *slot != self.slot() && purpose != Purpose::Certificate);
+        unsaved.retain(|slot| *slot != self.slot() && purpose.is_download());
         self.out.extend(
             unsaved.into_iter().map(|slot| Action::Notice(Notice::UnsavedElsewhere { slot })),
         );
@@ -265,6 +265,14 @@ impl Effects {
                 Seat::present().gather(&student, in_hand).await;
             let file = (!works.is_empty()).then(|| file_name(&student));
             let text = work::all_to_text(works);
+            if purpose == Purpose::Revision {
+                return deferred::run(|| {
+                    let marks = revision::marks::Marks::stored();
+                    let gathered =
+                        revision::Action::Gathered { file: text, unread: missing, marks };
+                    dispatch.emit(Action::Revise(gathered));
+                });
+            }
             if purpose == Purpose::Certificate {
                 dispatch.emit(Action::Certify(certificate::Action::Gathered(text)));
             } else if let Some(refused) = file.as_ref().and_then(|file| download(file, text)) {

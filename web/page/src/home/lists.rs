@@ -1,100 +1,109 @@
-//! The home's lists of lessons: the current unit, the folded rest, and what a search has found.
+//! The home's lists of lessons: a route, the lessons outside it, and what a search has found.
 
 use super::{Props, search, works};
-use crate::lessons::{self, Stretch, course};
-use crate::shared::{Destination, Intent, LabCommand};
+use crate::lessons::{self, course};
+use crate::shared::{Destination, Intent, LabCommand, Screen};
 use crate::storage::Slot;
 use crate::storage::portfolio::Entry;
 use crate::storage::rule::Summary;
 use crate::widgets::{coloured, meter, prose, send, unaided};
 use locale::{say, text};
 use web_common::lessons::Listed;
-use web_sys::Element;
 use yew::prelude::*;
 
-/// The unit or the route of the next lesson, and below it all the others in a fold.
-pub(super) fn units(props: &Props, next: Option<&Listed>) -> Html {
-    let language = props.language;
-    let current = next.and_then(|lesson| props.progress.stretch(lesson));
-    let units = course().units.iter().map(Stretch::of_unit);
-    let others = units.filter(|unit| Some(unit) != current.as_ref());
-    let mut folded: Vec<Html> = others.map(|unit| stretch(props, &unit)).collect();
-    let errors: Vec<&Listed> = lessons::errors().collect();
-    folded.extend(list(text!(language => "page.home.errors"), None, rows(props, &errors)));
-    let ontoggle = props.dispatch.reform(|event: Event| {
-        Intent::UnfoldCourse(event.target_unchecked_into::<Element>().has_attribute("open"))
-    });
+/// The route at this place, the other lessons that were worked in, and the pages of errors.
+pub(super) fn all(props: &Props, place: usize) -> Html {
+    let errors = rows(props, &Vec::from_iter(lessons::errors()));
+    let (route, listed) = route(props, place);
     html! {
         <>
-            { current.map(|current| stretch(props, &current)) }
-            { outside_course(props) }
-            if !folded.is_empty() {
-                <details class="tucked" open={props.is_unfolded} {ontoggle}>
-                    <summary>{ text!(language => "page.home.rest") }</summary>
-                    <div class="units">{ for folded }</div>
+            { route }
+            { outside_route(props, &listed) }
+            if !errors.is_empty() {
+                <details class="tucked unit">
+                    <summary>{ text!(props.language => "page.home.errors") }</summary>
+                    <ol>{ for errors }</ol>
                 </details>
             }
         </>
     }
 }
 
-/// The route and the lessons that fit a search, if any does.
+/// Opening one of its lessons chooses the route, so that the next one follows.
+fn route(props: &Props, place: usize) -> (Html, Vec<&'static Listed>) {
+    let route = course().routes.get(place);
+    let (mut listed, mut sections) = (Vec::new(), Vec::new());
+    for section in course().sections(route) {
+        let lessons = lessons::all_of(&section.files);
+        sections.push(html! {
+            <section class="unit">
+                if !section.title.is_empty() { <h3>{ section.title }</h3> }
+                <ol onclick={send(&props.dispatch, Intent::Route(place))}>
+                    { for rows(props, &lessons) }</ol>
+            </section>
+        });
+        listed.extend(lessons);
+    }
+    let (done, count) = (props.progress.done_of(&listed), listed.len());
+    let list = html! {
+        <div data-listed-route={place.to_string()}>
+            <p class="c-2">{ route.map(|route| prose::sentence(&route.about)) }{ " " }
+                <b class="tn">{ say!(props.language => "page.home.unit", done, count) }</b></p>
+            { (done > 0).then(|| meter(done, count)) }
+            { for sections }
+        </div>
+    };
+    (list, listed)
+}
+
+/// The revision, the route and the lessons that fit a search, if any does.
 pub(super) fn found(props: &Props, sought: &str) -> Option<Html> {
     let search::Found { route, lessons } = search::find(sought);
     let route = route.map(|place| found_route(props, place));
-    let lessons = list(text!(props.language => "page.home.found"), None, rows(props, &lessons));
+    let mut found = Vec::new();
+    if search::has_word_of(sought, text!(props.language => "page.home.revision-words")) {
+        found.extend([Screen::Revision, Screen::Summary].map(|screen| screen_row(props, screen)));
+    }
+    found.extend(rows(props, &lessons));
+    let lessons = list(text!(props.language => "page.home.found"), found);
     (route.is_some() || lessons.is_some()).then(|| html! { <>{ route }{ lessons }</> })
 }
 
-/// Opening one of its lessons chooses the route, so that the next one follows.
-fn found_route(props: &Props, place: usize) -> Html {
-    let route = &course().routes[place];
+fn screen_row(props: &Props, screen: Screen) -> Html {
+    let address = Destination::Screen(screen).address();
     html! {
-        <section class="unit" data-found-route="">
-            <h3>{ &route.label }</h3>
-            <p class="c-2">{ prose::sentence(&route.about) }</p>
-            <ol onclick={send(&props.dispatch, Intent::Route(place))}>
-                { for rows(props, &lessons::along(route)) }</ol>
-        </section>
+        <li key={address.clone()}><a class="item" href={address}>{ coloured("c-3", "book", 15) }
+            { crate::revision::title(props.language, screen) }</a></li>
     }
 }
 
-/// How many of some lessons are done.
-pub(super) fn tally(props: &Props, all: &[&Listed]) -> String {
-    say!(props.language => "page.home.unit", done = props.progress.done_of(all), count = all.len())
+fn found_route(props: &Props, place: usize) -> Html {
+    html! {
+        <div data-found-route=""><h3>{ &course().routes[place].label }</h3>
+            { route(props, place).0 }</div>
+    }
 }
 
-fn stretch(props: &Props, Stretch { title, lessons, .. }: &Stretch) -> Html {
-    let done = props.progress.done_of(lessons);
-    let progress = html! {
-        <>
-            <p class="c-2 small tn">{ tally(props, lessons) }</p>
-            { (done > 0).then(|| meter(done, lessons.len())) }
-        </>
-    };
-    list(title, Some(progress), rows(props, lessons)).unwrap_or_default()
-}
-
-/// Lessons outside the course are listed once somebody has worked in them.
-fn outside_course(props: &Props) -> Option<Html> {
+/// Any lesson is listed once the student has worked in it.
+fn outside_route(props: &Props, listed: &[&Listed]) -> Option<Html> {
+    let own = lessons::Stretch::of_course().lessons;
+    let ours = lessons::list().iter().filter(|lesson| !own.contains(lesson));
     let mut rows = Vec::new();
-    for lesson in lessons::list().iter().filter(|lesson| props.progress.passed(lesson) > 0) {
+    for lesson in own.iter().copied().chain(ours).filter(|it| props.progress.passed(it) > 0) {
         let is_apart = course::is_incident(lesson.file) || course::is_error(lesson.file);
-        if !is_apart && props.progress.stretch(lesson).is_none() {
+        if !is_apart && !listed.contains(&lesson) {
             rows.push(row(props, lesson));
         }
     }
     rows.extend(props.kept.lessons.iter().map(|attempt| kept(props, attempt)));
-    list(text!(props.language => "page.home.others"), None, rows)
+    list(text!(props.language => "page.home.others"), rows)
 }
 
-fn list(heading: &str, progress: Option<Html>, rows: Vec<Html>) -> Option<Html> {
+fn list(heading: &str, rows: Vec<Html>) -> Option<Html> {
     if rows.is_empty() {
         return None;
     }
-    Some(html! {
-        <section class="unit"><h3>{ heading }</h3>{ progress }<ol>{ for rows }</ol></section>
-    })
+    Some(html! { <section class="unit"><h3>{ heading }</h3><ol>{ for rows }</ol></section> })
 }
 
 fn rows(props: &Props, all: &[&'static Listed]) -> Vec<Html> {

@@ -1,5 +1,4 @@
-//! The course's home: the next lesson, the other ways to practise, the choice of a route, and the
-//! current unit. The rest is folded, and the search finds it.
+//! The course's home: the next lesson, the revision, and the lessons of one route.
 
 mod lists;
 mod practice;
@@ -50,8 +49,6 @@ pub(crate) struct Props {
     pub(crate) lab: Destination,
     /// Something was done in the open lab.
     pub(crate) is_used: bool,
-    /// All units are listed.
-    pub(crate) is_unfolded: bool,
     pub(crate) progress: Rc<Progress>,
     pub(crate) kept: Rc<State>,
     /// The incidents on call that were solved without help.
@@ -87,20 +84,17 @@ pub(crate) fn Home(props: &Props) -> Html {
             Intent::Route(place)
         })
     };
-    let next = next_lesson(props, *is_route_new);
+    let route = routes::shown(&props.progress);
     let listed = match sought.trim() {
-        "" => Some(lists::units(props, next)),
+        "" => Some(lists::all(props, route)),
         sought => lists::found(props, sought),
     };
     html! {
         <main class="screen home"><div class="column">
-            <div class="welcome">
-                { introduction(props, next) }
-                { practice::doors(props) }
-                { routes::choice(props, next, &choose) }
-            </div>
+            { introduction(props, route, *is_route_new) }
+            { practice::links(props) }
             <div class="line over">
-                { standing(props) }
+                { routes::selector(props, route, &choose) }
                 <label class="field"><span class="vh">
                     { text!(language => "page.home.search") }</span>
                     <input type="search" data-search="" oninput={search}
@@ -115,38 +109,41 @@ pub(crate) fn Home(props: &Props) -> Html {
     }
 }
 
-/// A route that was just chosen begins at its first open lesson, wherever the student has been.
-fn next_lesson(props: &Props, is_route_new: bool) -> Option<&'static Listed> {
-    let progress = &props.progress;
-    let from = match progress.route() {
-        Some(route) if is_route_new => lessons::find(&route.first),
-        Some(_) if !props.is_used => None,
-        Some(_) | None => lessons::find(&props.file),
-    };
-    progress.next(from)
+/// A lesson that is under way goes on, unless a route was just chosen.
+fn next_lesson(props: &Props, route: usize, is_route_new: bool) -> Option<&'static Listed> {
+    let progress = (*props.progress).clone().on_route(Some(route));
+    if is_route_new {
+        return progress.next(progress.route().and_then(|route| lessons::find(&route.first)));
+    }
+    let open = lessons::find(&props.file).filter(|_| props.is_used);
+    let is_under_way = |lesson: &&Listed| lesson.in_sequence && !progress.is_done(lesson);
+    open.filter(is_under_way).or_else(|| progress.next(open))
 }
 
-fn introduction(props: &Props, next: Option<&Listed>) -> Html {
+fn introduction(props: &Props, route: usize, is_route_new: bool) -> Html {
     let language = props.language;
-    let button = next.map_or_else(|| to_certificate(language, "btn p"), |next| go_on(props, next));
+    let button = match next_lesson(props, route, is_route_new) {
+        Some(next) => go_on(props, next, route),
+        None => to_certificate(language, "btn p"),
+    };
     html! {
-        <div>
-            <figure class="cover" role="img" aria-label={text!(language => "page.home.picture")}>
-                { Html::from_html_unchecked(include_str!("cover.svg").into()) }</figure>
+        <div class="welcome">
             <h2 tabindex="-1">{ &course().title }</h2>
-            <p class="lead">{ prose::sentence(&course().about) }</p>
+            <p class="c-2 about">{ prose::sentence(&course().about) }</p>
             { students::who(props) }
             if let count @ 1.. = props.kept.of_other_title {
                 <p class="acts"><span>{ say!(language => "page.works.other-title", count) }</span>
                     { works::button(props, "bring", text!("page.works.bring"),
                         WorkCommand::BringIntoCourse) }</p>
             }
-            <div class="acts">{ button }</div>
+            <div class="acts">{ button }
+                <a class="btn" data-revise="" href={Destination::Screen(Screen::Revision).address()}>
+                    { text!(language => "page.home.revise") }</a></div>
         </div>
     }
 }
 
-fn go_on(props: &Props, next: &Listed) -> Html {
+fn go_on(props: &Props, next: &Listed, route: usize) -> Html {
     let is_open = lessons::find(&props.file) == Some(next);
     let place = if is_open { props.lab.clone() } else { Destination::lesson(next.file) };
     let label = match is_open && props.is_used || props.progress.passed(next) > 0 {
@@ -154,7 +151,8 @@ fn go_on(props: &Props, next: &Listed) -> Html {
         false => say!(props.language => "page.home.first", title = next.title()),
     };
     html! {
-        <a class="btn p" data-go-on="" href={place.address()}>{ icon("play", 12) }{ label }</a>
+        <a class="btn p" data-go-on="" href={place.address()}
+            onclick={send(&props.dispatch, Intent::Route(route))}>{ icon("play", 12) }{ label }</a>
     }
 }
 
@@ -163,12 +161,15 @@ fn standing(props: &Props) -> Html {
     let all = Stretch::of_course().lessons;
     let (done, ready) = (props.progress.done_of(&all), props.kept.ready.done_of(&all));
     html! {
-        <p class="grow" data-course-done={done.to_string()}>
+        <p data-course-done={done.to_string()}>
             if done > 0 {
                 <b>{ say!(props.language => "page.home.done", done, count = all.len()) }</b>{ " " }
             }
             if let count @ 1.. = done.saturating_sub(ready) {
-                { say!(props.language => "page.home.without-work", count) }
+                { say!(props.language => "page.home.without-work", count) }{ " " }
+            }
+            if let solved @ 1.. = props.solved_incidents {
+                { say!(props.language => "page.home.nights", solved) }
             }
         </p>
     }
@@ -181,6 +182,7 @@ fn foot(props: &Props) -> Html {
     html! {
         <>
             <h3>{ text!(language => "page.home.your-work") }</h3>
+            { standing(props) }
             { student::all_works(language, &props.student, &props.dispatch) }
             { works::kept_works(props) }
             <div class="acts">

@@ -1,44 +1,65 @@
-//! The choice of a route.
+//! The choice of a route. A route is a place in the course's list of routes, and the place behind
+//! that list stands for the whole course.
 
-use super::{Props, lists};
-use crate::lessons::{Stretch, course};
-use crate::widgets::prose;
+use super::Props;
+use crate::lessons::progress::Progress;
+use crate::lessons::{self, Stretch, course};
 use locale::text;
 use web_common::lessons::Listed;
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// `choose` gets a place in the course's list of routes. The place behind it stands for no route.
-pub(super) fn choice(props: &Props, next: Option<&Listed>, choose: &Callback<usize>) -> Html {
-    let routes = &course().routes;
-    if routes.is_empty() {
-        return Html::default();
+/// The first lesson of the route that follows the course's page.
+const DEFAULT: &str = "servicos-em-uma-hora.md";
+
+/// The route that the home lists. The default one is for a student who has not begun another way.
+pub(super) fn shown(progress: &Progress) -> usize {
+    let (routes, whole) = (&course().routes, Stretch::of_course().lessons);
+    let chosen = routes.iter().position(|route| Some(route) == progress.route());
+    let is_only_way = |place: &usize| {
+        let own = lessons::along(&routes[*place]);
+        let is_begun = |it: &&Listed| progress.passed(it) > 0 && it.file != course::ENTRANCE;
+        !progress.has_chosen() && whole.iter().copied().filter(is_begun).all(|it| own.contains(&it))
+    };
+    let default = || lessons::only_route(lessons::find(DEFAULT)?).filter(is_only_way);
+    chosen.or_else(default).or_else(|| through_whole_course(&whole)).unwrap_or(routes.len())
+}
+
+fn through_whole_course(whole: &[&Listed]) -> Option<usize> {
+    course().routes.iter().position(|route| lessons::along(route) == whole)
+}
+
+pub(super) fn selector(props: &Props, shown: usize, choose: &Callback<usize>) -> Option<Html> {
+    let mut labels = Vec::from_iter(course().routes.iter().map(|route| route.label.as_str()));
+    if through_whole_course(&Stretch::of_course().lessons).is_none() {
+        labels.push(text!(props.language => "page.home.whole"));
     }
-    let whole = Stretch::of_course();
-    let mut all: Vec<Stretch> = routes.iter().map(Stretch::of_route).collect();
-    if all.iter().all(|route| route.lessons != whole.lessons) {
-        all.push(Stretch { title: text!(props.language => "page.home.whole"), ..whole });
-    }
-    let followed = next.and_then(|lesson| props.progress.route_through(lesson));
-    let followed = followed.or(props.progress.route());
-    let chosen = routes.iter().position(|route| Some(route) == followed);
-    let card = |(place, Stretch { title, lessons, .. }): (usize, Stretch)| {
-        let about = routes.get(place).map(|route| prose::sentence(&route.about));
+    let onchange = choose.reform(|event: Event| {
+        let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        usize::try_from(place).unwrap_or_default()
+    });
+    let option = |(place, label): (usize, &&str)| {
+        html! { <option selected={place == shown}>{ *label }</option> }
+    };
+    (labels.len() > 1).then(|| {
         html! {
-            <label class="route">
-                <b><input type="radio" name="route" value={place.to_string()}
-                    checked={place == chosen.unwrap_or(routes.len())}
-                    onchange={choose.reform(move |_| place)} />{ title }</b>
-                <span class="c-2">{ about }</span>
-                <span class="c-2 small tn">{ lists::tally(props, &lessons) }</span>
+            <label class="route">{ text!(props.language => "page.home.route") }
+                <select data-route="" {onchange}>{ for labels.iter().enumerate().map(option) }</select>
             </label>
         }
-    };
-    let heading = text!(props.language => "page.home.routes");
-    html! {
-        <>
-            <h3>{ heading }</h3>
-            <div class="doors" role="radiogroup" aria-label={heading}>
-                { for all.into_iter().enumerate().map(card) }</div>
-        </>
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_default_route_gives_way_to_a_choice_and_to_work_outside_it() {
+        let label = |progress: &Progress| course().routes[shown(progress)].label.as_str();
+        let on_default = Progress::from_text("visita-guiada.md 2\nconstraints.md 1");
+        assert_eq!([label(&Progress::default()), label(&on_default)], ["Serviços no Swarm"; 2]);
+        assert_eq!(label(&on_default.on_route(Some(3))), "Herdei um swarm");
+        assert_eq!(label(&Progress::from_text("compose.md 1")), "Docker e Swarm desde o começo");
     }
 }

@@ -1,6 +1,7 @@
 //! Help below the lesson: the step's ticks, the one message that counts, the way on.
 
 use super::checks::{Checks, awaits_guess};
+use super::question::Question;
 use super::recovery::recovery;
 use super::{Action, due, incident, result};
 use crate::platform::dom::Part;
@@ -24,6 +25,9 @@ pub(crate) struct Props {
     /// The student has asked for the step's text, which the editor otherwise keeps folded.
     pub(crate) is_asked_for: bool,
     pub(crate) can_explain: bool,
+    pub(crate) is_small: bool,
+    /// So many percent of the kept work are replayed.
+    pub(crate) replayed: Option<u32>,
     pub(crate) hang: Option<String>,
     pub(crate) undone: Option<String>,
     pub(crate) dispatch: Callback<Action>,
@@ -42,6 +46,13 @@ pub(crate) fn Coach(props: &Props) -> Html {
     use_effect_with((props.lesson.clone(), props.edits, props.is_asked_for), |_| {
         due::follow_in_instruction();
     });
+    if let Some(percent) = props.replayed {
+        return html! {
+            <section class="coach" aria-label={text!(language => "page.check")} ref={coach}>
+                <p class="note" data-replaying="">
+                    { text!(language => "page.playing") }{ format!(" {percent} %") }</p></section>
+        };
+    }
     html! {
         // It may scroll, which a keyboard can do only with the focus.
         <section class="coach" tabindex="0" aria-label={text!(language => "page.check")}
@@ -92,7 +103,14 @@ fn instruction(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
 
 fn due_question(props: &Props, lesson: &LessonShown, step: &StepView) -> Option<Html> {
     let DuePart::Question(place) = incident::due_part(lesson)? else { return None };
-    let (ask, _) = step.asks.get(place)?;
+    let (ask, given) = step.asks.get(place)?;
+    if ask.guess && props.is_small {
+        return Some(html! {
+            <Question key={ask.id.clone()} language={props.context.language} ask={ask.clone()}
+                given={given.clone()} over=false wrong=false late={lesson.late_guess().is_some()}
+                is_due=true dispatch={&props.dispatch} />
+        });
+    }
     Some(html! {
         <p data-due="">{ prose::sentence(&ask.question) }{ " " }
             <button type="button" class="link"

@@ -22,6 +22,7 @@ pub(crate) use due::follow as follow_due;
 pub(crate) use free_lab::Forming;
 pub(crate) use gate::gate;
 pub(crate) use pane::LessonPane;
+pub(crate) use question::Question;
 
 use crate::lessons;
 use crate::lessons::progress::Progress;
@@ -48,8 +49,8 @@ pub(crate) struct State {
     pub(crate) gate: Gate,
     pub(crate) progress: Rc<Progress>,
     pub(crate) on_call: OnCall,
-    /// The home lists all units. Back finds it as it was left.
-    pub(crate) is_course_unfolded: bool,
+    /// A lesson's file and a passed step of it, which is to be shown once that lesson is replayed.
+    pub(crate) wanted_step: Option<(String, usize)>,
 }
 
 #[derive(Clone, Debug)]
@@ -160,6 +161,7 @@ impl State {
         }
         let mut effects = follow_step(shared, before);
         effects.extend(self.note_incident(shared));
+        effects.extend(self.show_wanted_step(shared));
         let Some(lesson) = &shared.frame.lesson else { return effects };
         if let Some(further) = self.progress.with(lesson) {
             effects.extend(self.advance(further));
@@ -172,6 +174,16 @@ impl State {
             effects.push(Effect::CountWorks);
         }
         effects
+    }
+
+    pub(crate) fn show_wanted_step(&mut self, shared: &mut Shared) -> Vec<Effect> {
+        let frame = &shared.frame;
+        let is_ready = frame.playing.is_none() && !frame.preview;
+        let Some(lesson) = frame.lesson.as_ref().filter(|_| is_ready) else { return Vec::new() };
+        match self.wanted_step.take_if(|(file, _)| *file == lesson.file) {
+            Some((_, step)) => reveal(shared, Part::PassedStep(step)),
+            None => Vec::new(),
+        }
     }
 
     fn toggle_solution(&mut self, shared: &mut Shared, step: String) -> Vec<Effect> {

@@ -198,7 +198,7 @@ fn passed(props: &Props, lesson: &LessonShown) -> Html {
             </summary>
             { for done.iter().map(|step| html! {
                 <div class="old" data-step={step.id.clone()} data-step-state="passed">
-                    <h3>{ &step.heading }
+                    <h3 tabindex="-1">{ &step.heading }
                         if step.skipped { { " " }<span class="pill">
                             { text!(language => "page.exam.skipped") }</span> }</h3>
                     <div class="prose">{ prose::blocks(&props.context, &step.body) }</div>

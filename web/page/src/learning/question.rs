@@ -27,6 +27,7 @@ pub(crate) struct Props {
     #[prop_or_default]
     pub(crate) is_withheld: bool,
     /// What the coach says of the answer.
+    #[prop_or_default]
     pub(crate) remark: Option<Html>,
     pub(crate) dispatch: Callback<Action>,
 }

@@ -39,7 +39,7 @@ pub(crate) fn meant(file: &str) -> &str {
 }
 
 /// The lessons of these files.
-fn all_of(files: &[&str]) -> Vec<&'static Listed> {
+pub(crate) fn all_of(files: &[&str]) -> Vec<&'static Listed> {
     files.iter().filter_map(|file| find(file)).collect()
 }
 

@@ -103,6 +103,11 @@ impl Progress {
         Self { route, ..self }
     }
 
+    /// Whether the student has chosen a route, or the whole course.
+    pub(crate) const fn has_chosen(&self) -> bool {
+        self.route.is_some()
+    }
+
     /// The chosen route.
     pub(crate) fn route(&self) -> Option<&'static Route> {
         lessons::course().routes.get(self.route?)

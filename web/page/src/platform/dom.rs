@@ -195,6 +195,8 @@ pub(crate) enum Part {
     Result,
     /// The heading of the step that is open.
     Step,
+    /// The step at this place, among those that the lesson's pane has folded.
+    PassedStep(usize),
     /// The heading behind the last step.
     End,
     /// The heading of the screen that has taken the lab's place.
@@ -254,6 +256,7 @@ pub(crate) fn reveal(part: Part) {
         Part::AfterAnswer(_) if find(".ask .line :focus").is_none() => return,
         Part::AfterAnswer(None) => return focus_prompt(),
         Part::Question(place) | Part::AfterAnswer(Some(place)) => return reveal_question(place),
+        Part::PassedStep(place) => return reveal_passed_step(place),
         Part::Step => (".step.now", 0.0),
         Part::Hint => ("[data-hint]:last-child", 0.5),
         Part::Solution => ("[data-solution]", 0.5),
@@ -263,6 +266,14 @@ pub(crate) fn reveal(part: Part) {
         let below = element.get_bounding_client_rect().top() - top;
         pane.scroll_by_with_x_and_y(0.0, below - f64::from(pane.client_height()) * share);
     }
+}
+
+fn reveal_passed_step(place: usize) {
+    let Some(steps) = find("[data-steps-done]") else { return };
+    let _ = steps.set_attribute("open", "");
+    let heading = find(&format!("[data-steps-done] > .old:nth-of-type({}) > h3", place + 1));
+    heading.iter().for_each(Element::scroll_into_view);
+    focus(heading);
 }
 
 fn reveal_question(place: usize) {

@@ -19,7 +19,7 @@ pub(crate) enum Destination {
 }
 
 /// The places with a query of their own.
-const QUERIES: [(&str, Destination); 7] = [
+const QUERIES: [(&str, Destination); 9] = [
     ("lab=livre", Destination::FreeLab),
     ("stack=", Destination::Screen(Screen::Rehearsal)),
     ("tela=curso", Destination::Screen(Screen::Home)),
@@ -27,6 +27,8 @@ const QUERIES: [(&str, Destination); 7] = [
     ("tela=turma", Destination::Screen(Screen::Class)),
     ("tela=montar-curso", Destination::Screen(Screen::Builder)),
     ("tela=certificado", Destination::Screen(Screen::Certificate)),
+    ("tela=revisar", Destination::Screen(Screen::Revision)),
+    ("tela=resumo", Destination::Screen(Screen::Summary)),
 ];
 
 impl Destination {

@@ -36,6 +36,7 @@ pub(crate) enum Effect {
     Keep(&'static str, String),
     /// The open attempt has taken more help.
     KeepHelp(Help),
+    KeepRevised(crate::revision::marks::Mark),
     /// The kept attempts are to be counted, for a lesson's ending.
     CountWorks,
     Copy(String),

@@ -27,8 +27,11 @@ pub(crate) enum Intent {
     },
     /// The learner takes the route at this place of the course's list.
     Route(usize),
-    /// Whether the home lists all units.
-    UnfoldCourse(bool),
+    /// A lesson is about to open, and is to show this passed step.
+    ShowStep {
+        file: String,
+        step: usize,
+    },
     /// "Continuar" below a finished step.
     TurnPage,
     /// The player is to show what has happened.

@@ -98,6 +98,8 @@ pub(crate) enum Screen {
     Teachers,
     Class,
     Certificate,
+    Revision,
+    Summary,
     Rehearsal,
     Builder,
     Gate,

@@ -39,7 +39,10 @@ impl State {
                 self.learning.draw_incident(shared, level, random)
             }
             Intent::Route(place) => vec![self.learning.take_route(place)],
-            Intent::UnfoldCourse(is_open) => set(&mut self.learning.is_course_unfolded, is_open),
+            Intent::ShowStep { file, step } => {
+                self.learning.wanted_step = Some((file, step));
+                self.learning.show_wanted_step(shared)
+            }
             Intent::TurnPage => self.turn_page(),
             Intent::Explain => {
                 let prefers_request = self.map.request.is_some();

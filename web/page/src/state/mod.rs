@@ -19,7 +19,9 @@ use crate::shared::{
     Destination, Effect, Intent, LabCommand, Notice, Shared, Tab, WorkCommand, and, set,
 };
 use crate::storage::{Save, Slot};
-use crate::{certificate, editing, learning, map, rehearsing, teaching, terminal, timeline};
+use crate::{
+    certificate, editing, learning, map, rehearsing, revision, teaching, terminal, timeline,
+};
 use lesson::work::Student;
 use locale::Language;
 use support::Rc;
@@ -39,6 +41,7 @@ pub(crate) struct State {
     pub(crate) home: Rc<home::State>,
     pub(crate) teaching: teaching::State,
     pub(crate) certificate: certificate::State,
+    pub(crate) revision: revision::State,
     pub(crate) rehearsing: rehearsing::State,
     pub(crate) dark: bool,
     /// A key that is pressed outside any field goes to the terminal.
@@ -82,6 +85,7 @@ pub(crate) enum Action {
     Time(timeline::Action),
     Teach(teaching::Action),
     Certify(certificate::Action),
+    Revise(revision::Action),
     Rehearse(rehearsing::Action),
     /// Real milliseconds that went by.
     Tick(u32),
@@ -155,6 +159,14 @@ impl Action {
     pub(crate) const fn is_deferred(&self) -> bool {
         matches!(self, Self::Page(intent) if intent.is_deferred())
             || matches!(self, Self::Teach(_) | Self::Certify(_) | Self::Rehearse(_))
+            || matches!(self, Self::Revise(_))
+    }
+
+    /// Whether the student has chosen where to be.
+    pub(crate) const fn is_navigation(&self) -> bool {
+        use LabCommand::{Anew, Model, OpenSlot, Restart};
+        matches!(self, Self::Go(_) | Self::Page(Intent::Screen(_) | Intent::DrawIncident { .. }))
+            || matches!(self, Self::Page(Intent::Labs(Model(..) | OpenSlot(_) | Anew(_) | Restart)))
     }
 }
 
@@ -197,6 +209,7 @@ impl State {
             Action::Time(action) => self.time.reduce(shared, action),
             Action::Teach(action) => deferred::run(|| self.teaching.reduce(shared, action)),
             Action::Certify(action) => deferred::run(|| self.certificate.reduce(shared, action)),
+            Action::Revise(action) => deferred::run(|| self.revision.reduce(shared, action)),
             Action::Rehearse(action) => deferred::run(|| self.rehearsing.reduce(shared, action)),
             Action::Attend => set(&mut self.absence, timeline::Absence::default()),
             Action::Tick(_) | Action::Rested(_) if self.absence.stands() => Vec::new(),

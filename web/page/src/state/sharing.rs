@@ -3,7 +3,7 @@
 use super::{State, add_notice};
 use crate::platform::frame;
 use crate::shared::{Effect, Notice, Screen, Shareable};
-use wire::{Form, Purpose, ToWorker};
+use wire::{Form, ToWorker};
 
 impl State {
     pub(crate) fn shareable(&self) -> Shareable {
@@ -25,8 +25,8 @@ impl State {
 
     /// `has_failed` says that the unsaved texts have just been offered to the lab, in vain.
     pub(super) fn share(&mut self, form: Form, has_failed: bool) -> Vec<Effect> {
-        let holds_files =
-            !matches!(form, Form::Script | Form::Report | Form::All(_, Purpose::Certificate));
+        let is_internal = matches!(form, Form::All(_, purpose) if !purpose.is_download());
+        let holds_files = !is_internal && !matches!(form, Form::Script | Form::Report);
         let files = Vec::from_iter(self.editing.unsaved.iter().map(|edit| edit.at.clone()));
         if !holds_files || files.is_empty() {
             return self.share_as_saved(form);

@@ -23,8 +23,8 @@ const LABS: &str = "1/";
 const LEFT: &str = "left";
 
 /// The settings that are a student's. All others belong to the browser.
-const PERSONAL: [&str; 8] =
-    ["name", "key", "progress", "on-call", "route", "own-route", "open", "free"];
+const PERSONAL: [&str; 9] =
+    ["name", "key", "progress", "on-call", "route", "own-route", "open", "free", "revision"];
 
 thread_local! {
     static PRESENT: Cell<Seat> = Cell::default();
@@ -57,6 +57,10 @@ impl Seat {
     /// New tabs begin here without that question, until somebody takes another seat.
     pub(crate) fn claim_device(self) {
         device::set(OWN_DEVICE, &self.number.to_string());
+    }
+
+    pub(crate) fn owns_device(self) -> bool {
+        Self::read(device::get(OWN_DEVICE)) == Some(self)
     }
 
     /// The seats that somebody may return to. A student who gave no name is an empty one.

@@ -59,6 +59,7 @@ fn main() -> Result<()> {
     journey.goto(&format!("?lang={tag}"))?;
     journey.wait_until("document.querySelector('[data-ready]')?.dataset.simulator === 'here'")?;
     journey.click("[data-lesson-menu]")?;
+    journey.choose_route(1)?;
     let all = "return [...document.querySelectorAll('.home [data-open-lesson]')]\
         .map((item) => item.dataset.openLesson)";
     let mut all: Vec<String> = serde_json::from_value(journey.script(all, &json!([]))?)?;

@@ -41,6 +41,13 @@ pub(super) fn find(sought: &str) -> Found {
     }
 }
 
+/// Whether one of the typed words is among these.
+pub(super) fn has_word_of(sought: &str, words: &str) -> bool {
+    let (sought, words) = (plain(sought), plain(words));
+    let mut typed = sought.split_whitespace().filter(|word| word.len() >= SHORTEST_STEM);
+    typed.any(|word| words.contains(&pattern_of(word)))
+}
+
 /// The route with a list of its own that has this name, or a word of it which no lesson has.
 fn named_route(routes: &[Route], entries: &[Entry], sought: &str) -> Option<usize> {
     let sought = plain(sought);

@@ -121,7 +121,7 @@ fn in_our_course() -> Result<String> {
         shown.insert(lesson.to_owned(), work(&journey, lines)?);
     }
     journey.press("[data-lesson-menu]")?;
-    journey.press(".route")?;
+    journey.choose_route(0)?;
     journey.press("[data-go-on]")?;
     journey.wait_for_text("[data-pane=lesson] h1", "Os primeiros contêineres")?;
     let lines = ["docker run hello-word", "docker run hello-world"];
