@@ -100,6 +100,8 @@ impl OpenLab {
                     self.act(UserInput::Workbench(WorkbenchInput::Insert { machine, text: line }));
                 }
                 Next::Input(input) => self.act(UserInput::Workbench(input)),
+                // The step has passed, so this answer would only replace the student's own.
+                Next::Answer { .. } if self.current() > show.step => {}
                 Next::Answer { id, .. } if self.is_guess(&id) => self.pass_over(id),
                 Next::Answer { id, value } => self.act(UserInput::Answer { id, value }),
                 Next::Event => {

@@ -128,3 +128,14 @@ fn the_shown_solution_follows_a_rotated_token() {
     let token = lab.player().fill("{worker_token}", lab.workbench());
     assert!(format!("{:?}", page.frame.lesson.as_ref().unwrap().solution).contains(&token));
 }
+
+#[test]
+fn show_me_keeps_a_guess_although_the_solution_answers_after_the_step_has_passed() {
+    let mut page = Page::of(&super::begun("replicas-e-scale.md", 1));
+    page.give(ToWorker::Answer { id: "p1".into(), value: "cheio".into() });
+    page.show_me();
+    page.wait(30);
+    let step = &page.frame.lesson.as_ref().unwrap().view.steps[0];
+    assert!(step.passed);
+    assert_eq!(step.asks[0].1.as_deref(), Some("cheio"));
+}
