@@ -86,6 +86,16 @@ const FROZE: &str = "for (const key of Object.keys(localStorage)) \
     if (key.endsWith('/head')) localStorage.setItem(key.replace(/head$/, 'replaying'), '1')";
 
 #[test]
+fn a_lab_without_work_is_not_suspected_of_having_frozen() -> Result<()> {
+    let journey = Journey::start()?;
+    open(&journey, crate::FIRST_SERVICE)?;
+    journey.script(FROZE, &json!([]))?;
+    open(&journey, crate::FIRST_SERVICE)?;
+    ensure!(!journey.has("[data-never-ended]")?);
+    run(&journey, "echo $((6 * 7))", "42")
+}
+
+#[test]
 fn after_a_start_that_never_ended_the_last_command_can_be_left_out() -> Result<()> {
     let journey = Journey::start()?;
     open(&journey, crate::FIRST_SERVICE)?;

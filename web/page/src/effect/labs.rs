@@ -92,7 +92,7 @@ impl Effects {
         }
         // A lab may be opened again while this page still starts it, and that start is not frozen.
         self.starting = None;
-        if starting::never_ended(slot) {
+        if starting::never_ended(slot) && storage::is_used(slot) {
             self.out.push(Action::Notice(Notice::NeverEnded { slot: slot.clone() }));
         } else {
             self.reopen(slot, Reopen::Whole);
