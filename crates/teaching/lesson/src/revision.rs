@@ -7,7 +7,7 @@ use crate::format::markdown::{Block, Inline};
 use crate::playthrough::guide;
 use crate::playthrough::replay::{Played, Replay, ReplayError};
 use crate::work::{Date, UserInput, WorkMetadata};
-use crate::{Ask, Lesson, LessonView, Mode, Step, StepView, Work};
+use crate::{Ask, Lesson, LessonView, Mode, Step, Work};
 use serde::{Deserialize, Serialize};
 use terminal::command_line;
 
@@ -31,7 +31,8 @@ pub struct Card {
     pub step: usize,
     /// The step's heading.
     pub heading: String,
-    /// The step's text. The question knows its place in it.
+    /// The step's text, in the first step behind the lesson's introduction. The question knows its
+    /// place in it.
     pub context: Vec<Block>,
     /// It always has choices.
     pub ask: Ask,
@@ -121,9 +122,10 @@ impl Collector {
         let view = player.view(workbench);
         let mut notes = Notes::default();
         for (place, step) in view.steps.iter().enumerate().take(view.current) {
-            let cards = step.asks.iter().filter_map(|(ask, given)| {
-                self.card(&view.title, (place, step), ask, given.as_deref()?)
-            });
+            let cards = step
+                .asks
+                .iter()
+                .filter_map(|(ask, given)| self.card(&view, place, ask, given.as_deref()?));
             notes.cards.extend(cards);
         }
         notes.summaries.extend(player.finished().then(|| self.summary(view)));
@@ -131,13 +133,8 @@ impl Collector {
     }
 
     /// A typed answer and a diagnosis are read from the lab, and cannot be given without it.
-    fn card(
-        &self,
-        title: &str,
-        (place, step): (usize, &StepView),
-        ask: &Ask,
-        given: &str,
-    ) -> Option<Card> {
+    fn card(&self, view: &LessonView, place: usize, ask: &Ask, given: &str) -> Option<Card> {
+        let (step, intro) = (&view.steps[place], if place == 0 { &view.intro[..] } else { &[] });
         let player = &self.replay.played.player;
         let is_diagnosis = !ask.guess && (step.hides_clues || player.lesson().is_mystery);
         if ask.choices.is_empty() || given.is_empty() || is_diagnosis {
@@ -145,11 +142,11 @@ impl Collector {
         }
         let card = Card {
             file: self.file.clone(),
-            title: title.to_owned(),
+            title: view.title.clone(),
             step: place,
             heading: step.heading.clone(),
-            context: step.body.clone(),
-            ask: Ask { guess: false, ..ask.clone() },
+            context: [intro, &step.body].concat(),
+            ask: Ask { guess: false, after: intro.len() + ask.after, ..ask.clone() },
             right: if ask.guess { player.happened(&ask.id)? } else { given }.to_owned(),
             explanation: step.done.clone(),
             date: self.record.step(&step.id).ended.or(self.record.last),

@@ -44,7 +44,7 @@ fn a_missed_guess_is_asked_until_it_is_right_on_a_later_day() -> Result<()> {
     journey.type_into("[data-search]", "prova")?;
     journey.press(".unit [href$='tela=resumo']")?;
     journey.wait_for_text(".summary", "Um arquivo pode ser vazio")?;
-    journey.wait_for_text(".summary pre", "touch a; ls")?;
+    journey.wait_for_text(".summary .commands", "touch a; ls")?;
     journey.click("[data-other-sheet]")?;
     journey.press(RIGHT)?;
     journey.wait_for_text("[data-card]", "em outro dia")?;

@@ -107,6 +107,7 @@ pub(crate) fn screen(
     let language = context.language;
     let is_summary = screen == Screen::Summary;
     let (status, content) = match state.progress {
+        Some((_, 0)) => (say!(language => "page.revision.opening"), Html::default()),
         Some((done, all)) => {
             (say!(language => "page.revision.reading", done, all), Html::default())
         }

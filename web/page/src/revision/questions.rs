@@ -49,11 +49,11 @@ fn question(
             { to_read(context, above) }
             <Question {language} ask={card.ask.clone()} given={answer.map(|it| it.value.clone())}
                 over={answer.is_some()} wrong=false late=false is_due=false {dispatch} />
+            <div role="status">{ answer.map(|answer| remark(language, card, answer.outcome)) }</div>
             if !below.is_empty() {
                 <details><summary>{ text!(language => "page.revision.rest") }</summary>
                     { to_read(context, below) }</details>
             }
-            <div role="status">{ answer.map(|answer| remark(language, card, answer.outcome)) }</div>
             <a data-to-step="" href={Destination::lesson(&card.file).address()}
                 onclick={send(&context.dispatch, show_step)}>
                 { text!(language => "page.revision.to-step") }</a>
@@ -70,7 +70,7 @@ fn remark(language: Language, card: &Card, outcome: Outcome) -> Html {
         Outcome::Learned => say!(language => "page.revision.learned"),
     };
     html! {
-        <div class={classes!("note", "prose", (outcome == Outcome::Wrong).then_some("w"))}>
+        <div class={if outcome == Outcome::Wrong { "note prose e" } else { "note prose right" }}>
             <p>{ prose::sentence(&verdict) }</p><p>{ prose::sentence(&card.explanation) }</p></div>
     }
 }

@@ -23,12 +23,16 @@ pub(super) fn sheet(context: &prose::Context, summaries: &[Summary]) -> (String,
             <section class="prose" data-summary={summary.file.clone()}>
                 <h3>{ &summary.title }</h3>
                 { super::to_read(context, &summary.takeaway) }
-                if !summary.commands.is_empty() { { prose::listing(&summary.commands.join("\n")) } }
+                <ul class="commands">{ for summary.commands.iter().map(|line| html! {
+                    <li><code>{ prose::words(line) }</code></li>
+                }) }</ul>
             </section>
         }
     };
-    let sheet =
-        html! { <article class="summary">{ for ordered.into_iter().map(section) }</article> };
+    let sheet = html! {
+        <article class="summary">
+            <p class="c-2">{ &course().title }</p>{ for ordered.into_iter().map(section) }</article>
+    };
     (say!(language => "page.revision.summary", count = summaries.len()), sheet)
 }
 

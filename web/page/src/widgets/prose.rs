@@ -60,7 +60,7 @@ pub(crate) fn block(context: &Context, block: &Block, due: Option<usize>) -> Htm
 }
 
 /// Lines of a file or of an answer. One that is too long goes on below, behind its own indentation.
-pub(crate) fn listing(text: &str) -> Html {
+fn listing(text: &str) -> Html {
     let line = |line: &str| {
         let indentation = line.len() - line.trim_start_matches(' ').len();
         html! { <span style={format!("--hang:{}ch", indentation + 2)}>{ line }</span> }

@@ -7,7 +7,8 @@ use lesson::revision::{Collector, Notes};
 use lesson::work::{Date, Head, UserInput};
 use lesson::{Lesson, Playthrough, Script};
 
-const STEPS: &str = "## Um
+const STEPS: &str = "Introdução.
+## Um
 Antes da pergunta.
 ```ask
 id palpite
@@ -88,7 +89,8 @@ fn only_a_missed_question_of_a_passed_step_is_asked_again() {
 fn a_card_has_its_steps_text_and_the_conclusion() {
     let card = notes("", "nao", &[]).cards.remove(0);
     let (above, below) = card.context.split_at(card.ask.after);
-    assert_eq!(plain_blocks(above).trim(), "Antes da pergunta.");
+    assert!(plain_blocks(above).starts_with("Introdução."));
+    assert!(plain_blocks(above).trim().ends_with("Antes da pergunta."));
     assert!(plain_blocks(below).starts_with("Depois da pergunta."));
     assert_eq!(card.explanation, "O touch cria o arquivo.");
     assert!(card.accepts("sim") && !card.accepts("nao"));
