@@ -7,7 +7,8 @@ use crate::format::markdown::{Block, Inline};
 use crate::playthrough::guide;
 use crate::playthrough::replay::{Played, Replay, ReplayError};
 use crate::work::{Date, UserInput, WorkMetadata};
-use crate::{Ask, Lesson, LessonView, Mode, Step, Work};
+use crate::{Ask, Lesson, LessonView, Step, Work};
+use lesson_text::header::Mode;
 use serde::{Deserialize, Serialize};
 use terminal::command_line;
 
@@ -193,7 +194,10 @@ fn has_lab_word(line: &str) -> bool {
 
 /// The first part of a closing text that has a label, such as **Para guardar**, or else all of it.
 fn takeaway(closing: &[Block]) -> &[Block] {
-    let has_label = |block: &Block| matches!(block, Block::Paragraph(words) if matches!(words[..], [Inline::Strong(_), ..]));
+    let has_label = |block: &Block| {
+        let Block::Paragraph(words) = block else { return false };
+        matches!(words.first(), Some(Inline::Strong(_)))
+    };
     let Some(start) = closing.iter().position(has_label) else { return closing };
     let rest = closing[start + 1..].iter().take_while(|block| !has_label(block)).count();
     &closing[start..=start + rest]

@@ -78,11 +78,12 @@ fn each_mistake_in_the_guided_tour_gets_a_sign() -> Result<()> {
     journey.wait_for_text(".result", "Aconteceu: Responde")?;
     go_on(&journey)?;
 
-    // The container dies before the guess: the next line says what it waits for.
+    // The container dies before the guess: the list still asks for the guess.
     journey.click("[data-task='site.2']")?;
     in_view(&journey, "[data-fault=kill]")?;
     journey.click("[data-fault=kill]")?;
-    journey.wait_for_text(".ticks", "depois de “Dar um palpite”")?;
+    journey.wait_for_text("[data-check-state=met]", "Derrubar um contêiner")?;
+    journey.wait_for_text("[data-check-state]:not([data-check-state=met])", "Dar um palpite")?;
     journey.click("[data-ask=p2] [value=ninguem]")?;
     journey.wait_for_text("[data-check-state=met]", "Dar um palpite")?;
     run(&journey, "sleep 10; docker service ps site", "non-zero exit")?;

@@ -249,7 +249,8 @@ impl Component for App {
                 { self.hand_out_dialog().unwrap_or_default() }
                 { self.player().unwrap_or_default() }
                 if self.waiting.is_awaited() || self.effects.is_fetching() {
-                    <p class="downloading" role="status">{ text!(language => "page.downloading") }</p>
+                    <p class="downloading" role="status">
+                        { text!(language => "page.downloading") }</p>
                 }
                 <Voice spoken={shared.spoken.clone()} />
             </div>

@@ -267,7 +267,7 @@ impl Effects {
             let text = work::all_to_text(works);
             if purpose == Purpose::Revision {
                 return deferred::run(|| {
-                    let marks = revision::marks::Marks::stored();
+                    let marks = storage::revised::marks();
                     let gathered =
                         revision::Action::Gathered { file: text, unread: missing, marks };
                     dispatch.emit(Action::Revise(gathered));

@@ -62,18 +62,19 @@ pub(super) fn found(props: &Props, sought: &str) -> Option<Html> {
     let route = route.map(|place| found_route(props, place));
     let mut found = Vec::new();
     if search::has_word_of(sought, text!(props.language => "page.home.revision-words")) {
-        found.extend([Screen::Revision, Screen::Summary].map(|screen| screen_row(props, screen)));
+        found.push(screen_row(Screen::Revision, text!(props.language => "page.home.revise")));
+        found.push(screen_row(Screen::Summary, text!(props.language => "page.home.summary")));
     }
     found.extend(rows(props, &lessons));
     let lessons = list(text!(props.language => "page.home.found"), found);
     (route.is_some() || lessons.is_some()).then(|| html! { <>{ route }{ lessons }</> })
 }
 
-fn screen_row(props: &Props, screen: Screen) -> Html {
+fn screen_row(screen: Screen, label: &str) -> Html {
     let address = Destination::Screen(screen).address();
     html! {
         <li key={address.clone()}><a class="item" href={address}>{ coloured("c-3", "book", 15) }
-            { crate::revision::title(props.language, screen) }</a></li>
+            { label }</a></li>
     }
 }
 

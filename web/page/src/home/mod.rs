@@ -137,7 +137,8 @@ fn introduction(props: &Props, route: usize, is_route_new: bool) -> Html {
                         WorkCommand::BringIntoCourse) }</p>
             }
             <div class="acts">{ button }
-                <a class="btn" data-revise="" href={Destination::Screen(Screen::Revision).address()}>
+                <a class="btn" data-revise=""
+                    href={Destination::Screen(Screen::Revision).address()}>
                     { text!(language => "page.home.revise") }</a></div>
         </div>
     }

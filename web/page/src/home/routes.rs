@@ -44,7 +44,8 @@ pub(super) fn selector(props: &Props, shown: usize, choose: &Callback<usize>) ->
     (labels.len() > 1).then(|| {
         html! {
             <label class="route">{ text!(props.language => "page.home.route") }
-                <select data-route="" {onchange}>{ for labels.iter().enumerate().map(option) }</select>
+                <select data-route="" {onchange}>
+                    { for labels.iter().enumerate().map(option) }</select>
             </label>
         }
     })

@@ -1,11 +1,11 @@
 //! Help below the lesson: the step's ticks, the one message that counts, the way on.
 
 use super::checks::{Checks, awaits_guess};
-use super::question::Question;
 use super::recovery::recovery;
 use super::{Action, due, incident, result};
 use crate::platform::dom::Part;
 use crate::widgets::prose::{self, Context};
+use crate::widgets::question::Question;
 use crate::widgets::{icon, send, use_size};
 use lesson::format::markdown::Block;
 use lesson::{State, StepView};
@@ -108,7 +108,7 @@ fn due_question(props: &Props, lesson: &LessonShown, step: &StepView) -> Option<
         return Some(html! {
             <Question key={ask.id.clone()} language={props.context.language} ask={ask.clone()}
                 given={given.clone()} over=false wrong=false late={lesson.late_guess().is_some()}
-                is_due=true dispatch={&props.dispatch} />
+                is_due=true onanswer={super::answers_to(ask, &props.dispatch)} />
         });
     }
     Some(html! {

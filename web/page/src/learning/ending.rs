@@ -1,12 +1,12 @@
 //! The end of a lesson: what to remember, the missed guesses, the progress, and one way on.
 
 use super::pane::Props;
-use super::question::Question;
 use super::result::is_missed;
 use crate::lessons::{self, Stretch, course};
 use crate::platform::frame;
 use crate::shared::{Destination, Intent, LabCommand};
 use crate::storage::Slot;
+use crate::widgets::question::Question;
 use crate::widgets::{
     coloured, draw_incident, meter, prose, send, seven_days, student, to_certificate, to_home,
     unaided,
@@ -109,7 +109,8 @@ fn asked_again(props: &Props, step: &StepView, guess: &Comparison) -> Option<Htm
         <div class="compared">
             <p class="c-2 small">{ &step.heading }</p>
             <Question {language} ask={Ask { guess: false, ..ask.clone() }} {given} {wrong} {remark}
-                over=false late=false is_due=false dispatch={props.dispatch.clone()} />
+                over=false late=false is_due=false
+                onanswer={super::answers_to(ask, &props.dispatch)} />
         </div>
     })
 }

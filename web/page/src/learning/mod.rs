@@ -11,7 +11,6 @@ mod incident;
 mod on_call;
 mod pane;
 mod preface;
-mod question;
 mod recovery;
 mod result;
 mod solution;
@@ -22,7 +21,6 @@ pub(crate) use due::follow as follow_due;
 pub(crate) use free_lab::Forming;
 pub(crate) use gate::gate;
 pub(crate) use pane::LessonPane;
-pub(crate) use question::Question;
 
 use crate::lessons;
 use crate::lessons::progress::Progress;
@@ -35,6 +33,7 @@ use lesson::work::Student;
 use on_call::OnCall;
 use support::Rc;
 use wire::{Frame, LessonShown, ToWorker};
+use yew::Callback;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct State {
@@ -230,6 +229,11 @@ impl State {
             .filter(|new| *new != text)
             .map(|new| Effect::Keep(PROGRESS, new))
     }
+}
+
+fn answers_to(ask: &Ask, dispatch: &Callback<Action>) -> Callback<String> {
+    let id = ask.id.clone();
+    dispatch.reform(move |value| Action::Answer { id: id.clone(), value })
 }
 
 fn lesson_page(frame: &Frame) -> Option<(&str, usize)> {

@@ -1,11 +1,11 @@
 //! The lesson: text, hints, questions.
 
 use super::due::{self, Behind};
-use super::question::Question;
 use super::{Action, diagnoses, free_lab, incident, preface, result, solution};
 use crate::lessons::progress::Progress;
 use crate::platform::article;
 use crate::platform::dom::{self, Part};
+use crate::widgets::question::Question;
 use crate::widgets::{coloured, icon, prose, rehearse, send, text_or_lesson, use_size, yes};
 use lesson::StepView;
 use lesson::format::markdown::plain_blocks;
@@ -312,7 +312,7 @@ fn told(props: &Props, lesson: &LessonShown, step: &StepView) -> Html {
                 is_withheld={incident::withholds_choices(lesson, place)}
                 remark={(lesson.asked.as_ref() == Some(&ask.id))
                     .then(|| prose::blocks(&props.context, &lesson.message))}
-                dispatch={props.dispatch.clone()} />
+                onanswer={super::answers_to(ask, &props.dispatch)} />
         });
         context.held |= ask.guess && given.is_none() && !step.passed;
         at = to;

@@ -1,5 +1,5 @@
-//! The deferred part of the page's program: the teachers' tools, the rehearsal, the revision and the
-//! certificate. `web/boot.js` fetches it when it is first needed.
+//! The deferred part of the page's program: the teachers' tools, the rehearsal, the revision and
+//! the certificate. `web/boot.js` fetches it when it is first needed.
 //!
 //! `cargo xtask dist` puts into that part whatever can be reached only through [`run`]. Other
 //! builds are whole, but follow the same protocol, so their tests find a missing [`load`].

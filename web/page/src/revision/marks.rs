@@ -1,25 +1,11 @@
-//! How each revised question has gone, and when.
+//! Decides when a revised question leaves the list.
 
 use super::lesson_file;
-use crate::storage;
+use crate::storage::revised::Mark;
 use lesson::revision::Card;
-use serde::{Deserialize, Serialize};
-
-/// One of the settings that belong to a student's seat.
-const SETTING: &str = "revision";
-
-/// The last answer to a question that has changed its standing.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Mark {
-    lesson: String,
-    question: String,
-    /// See [`lesson::work::Date::day_number`].
-    day: i64,
-    is_right: bool,
-}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Marks(Vec<Mark>);
+pub(super) struct Marks(pub(super) Vec<Mark>);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
@@ -29,26 +15,7 @@ pub(super) enum Outcome {
     Learned,
 }
 
-impl Mark {
-    /// The storage is read again, since another tab may have added marks.
-    pub(crate) fn store(self) {
-        let mut marks = Marks::stored();
-        marks.put(self);
-        storage::set_setting(SETTING, &serde_json::to_string(&marks.0).unwrap_or_default());
-    }
-}
-
 impl Marks {
-    pub(crate) fn stored() -> Self {
-        let text = storage::setting(SETTING).unwrap_or_default();
-        Self(serde_json::from_str(&text).unwrap_or_default())
-    }
-
-    fn put(&mut self, mark: Mark) {
-        self.0.retain(|old| (&old.lesson, &old.question) != (&mark.lesson, &mark.question));
-        self.0.push(mark);
-    }
-
     fn of(&self, card: &Card) -> Option<&Mark> {
         self.0.iter().find(|mark| mark.lesson == lesson_file(card) && mark.question == card.ask.id)
     }
@@ -70,7 +37,7 @@ impl Marks {
         }
         let (lesson, question) = (lesson_file(card).to_owned(), card.ask.id.clone());
         let mark = Mark { lesson, question, day, is_right };
-        self.put(mark.clone());
+        mark.clone().put_into(&mut self.0);
         (if is_right { Outcome::Learned } else { Outcome::Wrong }, Some(mark))
     }
 }

@@ -1,14 +1,16 @@
 //! Revision for a test: the missed questions, and a summary of the finished lessons.
 //!
-//! Both follow from the kept works, which revising never changes. Only the [`marks`] are stored.
+//! Both follow from the kept works, which revising never changes. Only a [`Mark`] for each
+//! answer is stored.
 
-pub(crate) mod marks;
+mod marks;
 mod questions;
 mod summary;
 
 use crate::lessons;
 use crate::shared::{Destination, Effect, Intent, Screen, Shared};
 use crate::storage::Slot;
+use crate::storage::revised::Mark;
 use crate::widgets::{prose, to_home};
 use lesson::format::markdown::Block;
 use lesson::revision::{Card, Notes};
@@ -44,7 +46,7 @@ pub(crate) enum Action {
     Gathered {
         file: String,
         unread: Vec<Slot>,
-        marks: Marks,
+        marks: Vec<Mark>,
     },
     Collected(Collected),
     Answer {
@@ -63,7 +65,7 @@ impl State {
                 vec![Effect::Ask(Intent::Screen(screen)), Effect::Workbench(ToWorker::Share(all))]
             }
             Action::Gathered { file, unread, marks } => {
-                self.marks = marks;
+                self.marks = Marks(marks);
                 self.failed = unread.iter().map(|slot| slot.file().to_owned()).collect();
                 vec![Effect::Workbench(ToWorker::Revise(file))]
             }

@@ -2,8 +2,8 @@
 
 use super::marks::Outcome;
 use super::{Action, Answer, State, to_read};
-use crate::learning::{self, Question};
 use crate::shared::{Destination, Intent};
+use crate::widgets::question::Question;
 use crate::widgets::{prose, send};
 use lesson::revision::Card;
 use locale::{Language, say, text};
@@ -21,14 +21,12 @@ pub(super) fn list(
     };
     let mut cards = Vec::new();
     for (place, (card, answer)) in state.notes.cards.iter().zip(&state.answers).enumerate() {
-        let dispatch = dispatch.clone();
-        let dispatch = Callback::from(move |action| {
-            if let learning::Action::Answer { value, .. } = action {
-                let today = web_common::browser::now().day_number();
-                dispatch.emit(Action::Answer { card: place, value, today });
-            }
+        let onanswer = dispatch.reform(move |value| Action::Answer {
+            card: place,
+            value,
+            today: web_common::browser::now().day_number(),
         });
-        cards.push(question(context, card, answer.as_ref(), dispatch));
+        cards.push(question(context, card, answer.as_ref(), onanswer));
     }
     (status, html! { <ol class="cards">{ for cards }</ol> })
 }
@@ -37,7 +35,7 @@ fn question(
     context: &prose::Context,
     card: &Card,
     answer: Option<&Answer>,
-    dispatch: Callback<learning::Action>,
+    onanswer: Callback<String>,
 ) -> Html {
     let language = context.language;
     let (above, below) = card.context.split_at(card.ask.after.min(card.context.len()));
@@ -48,7 +46,7 @@ fn question(
             <h3>{ &card.heading }</h3>
             { to_read(context, above) }
             <Question {language} ask={card.ask.clone()} given={answer.map(|it| it.value.clone())}
-                over={answer.is_some()} wrong=false late=false is_due=false {dispatch} />
+                over={answer.is_some()} wrong=false late=false is_due=false {onanswer} />
             <div role="status">{ answer.map(|answer| remark(language, card, answer.outcome)) }</div>
             if !below.is_empty() {
                 <details><summary>{ text!(language => "page.revision.rest") }</summary>

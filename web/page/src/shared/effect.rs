@@ -36,7 +36,7 @@ pub(crate) enum Effect {
     Keep(&'static str, String),
     /// The open attempt has taken more help.
     KeepHelp(Help),
-    KeepRevised(crate::revision::marks::Mark),
+    KeepRevised(crate::storage::revised::Mark),
     /// The kept attempts are to be counted, for a lesson's ending.
     CountWorks,
     Copy(String),

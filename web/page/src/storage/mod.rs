@@ -15,6 +15,7 @@
 //! | `help` | how much help an attempt has taken since its start |
 //! | `open` | the lab in which this page works |
 //! | `portfolio` | all works of a student: their list, their file, and a file that comes back |
+//! | `revised` | the answers that were given in a revision |
 //! | `seat` | the students who share this browser |
 //! | `signing` | giving a name, and the work that may go with another student |
 //! | `tab` | what a tab remembers through a reload |
@@ -36,6 +37,7 @@ mod journal;
 mod open;
 mod part;
 pub(crate) mod portfolio;
+pub(crate) mod revised;
 pub(crate) mod rule;
 mod seat;
 pub(crate) mod signing;

@@ -2,6 +2,7 @@
 
 mod dropdown;
 pub(crate) mod prose;
+pub(crate) mod question;
 pub(crate) mod rehearse;
 pub(crate) mod student;
 pub(crate) mod text_editor;

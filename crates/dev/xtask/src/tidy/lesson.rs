@@ -14,7 +14,7 @@ pub(super) const LAYERS: Layers = Layers {
         &["player"],
         &["work"],
         &["playthrough"],
-        &["rehearse"],
+        &["rehearse", "revision"],
     ],
 };
 

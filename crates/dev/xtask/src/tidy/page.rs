@@ -26,6 +26,7 @@ const LAYERS: Layers = Layers {
             "learning",
             "map",
             "rehearsing",
+            "revision",
             "teaching",
             "terminal",
             "timeline",

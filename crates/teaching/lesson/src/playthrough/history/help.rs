@@ -80,7 +80,7 @@ impl<W: Observer> History<W> {
         self.guidance().recovery().cloned()
     }
 
-    /// The text's next command. After a slip there is none until a copy has passed the step with it.
+    /// The text's next command. After a slip there is none until a copy has passed with it.
     fn due_command(&self) -> Option<usize> {
         let bookmark = &self.keeper.trail.bookmark;
         let is_in_doubt = bookmark.has_strayed && self.is_trying_due_command();

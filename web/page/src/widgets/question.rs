@@ -1,8 +1,7 @@
 //! A question of the lesson: typed, one choice or several.
 
-use super::Action;
+use super::{prose, send, yes};
 use crate::platform::dom;
-use crate::widgets::{prose, send, yes};
 use lesson::Ask;
 use locale::{Language, say, text};
 use wasm_bindgen::JsCast;
@@ -29,7 +28,8 @@ pub(crate) struct Props {
     /// What the coach says of the answer.
     #[prop_or_default]
     pub(crate) remark: Option<Html>,
-    pub(crate) dispatch: Callback<Action>,
+    /// An empty answer passes over a guess.
+    pub(crate) onanswer: Callback<String>,
 }
 
 /// A question: typed, one choice or several.
@@ -54,12 +54,12 @@ pub(crate) fn Question(props: &Props) -> Html {
     let given = props.given.clone().unwrap_or_default();
     let chosen = (*ticked).clone().unwrap_or_else(|| given.clone());
     let answer = {
-        let (id, over, dispatch) = (ask.id.clone(), props.over, props.dispatch.clone());
+        let (over, onanswer) = (props.over, props.onanswer.clone());
         let ticked = ticked.setter();
         Callback::from(move |value: String| {
             ticked.set(None);
             if !over && !value.trim().is_empty() {
-                dispatch.emit(Action::Answer { id: id.clone(), value });
+                onanswer.emit(value);
             }
         })
     };
@@ -77,7 +77,6 @@ pub(crate) fn Question(props: &Props) -> Html {
         true => Callback::from(move |value| ticked.set(Some(value))),
         false => answer,
     };
-    let pass = Action::Answer { id: ask.id.clone(), value: String::new() };
     let submits = ask.several && !ask.guess || ask.choices.is_empty();
     let controls = html! {
         <div class={classes!("line", ask.is_long.then_some("long"))}>
@@ -96,7 +95,7 @@ pub(crate) fn Question(props: &Props) -> Html {
                 { text!(language => "page.answer") }</button> }
             if ask.guess && props.given.is_none() {
                 <button type="button" class="btn s q" data-pass-over=""
-                    onclick={send(&props.dispatch, pass)}>
+                    onclick={send(&props.onanswer, String::new())}>
                     { text!(language => "page.pass-over") }</button>
             }
         </div>
