@@ -9,6 +9,7 @@ pub mod explanation;
 pub mod files;
 mod frame;
 pub mod hand_out;
+mod packed;
 pub mod recording;
 pub mod rehearsing;
 mod shown_request;
@@ -17,6 +18,7 @@ mod survey;
 pub use authoring::Recipe;
 pub use frame::*;
 pub use lab::{ProxyRule, Swarm};
+pub use packed::Packed;
 pub use shown_request::Sight;
 pub use survey::Survey;
 
@@ -245,10 +247,10 @@ pub enum FromWorker {
     Outside(String),
     /// The open work, which goes into a file with all others under this name.
     All(Student, #[serde(with = "json")] Box<Work>, Purpose),
-    Counted(Counted),
+    Counted(Packed<Counted>),
     /// Like `Counted`, for a certificate.
-    Certified(Counted),
-    Revised(Collected),
+    Certified(Packed<Counted>),
+    Revised(Packed<Collected>),
     /// A text to write on: its file, the text.
     Draft(String, String),
     /// The text with a recipe's step, and the place of that step.

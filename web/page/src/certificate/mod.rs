@@ -32,7 +32,7 @@ pub(crate) enum Action {
     Name(String),
     /// The file of all works is there.
     Gathered(String),
-    Counted(Counted),
+    Counted(wire::Packed<Counted>),
 }
 
 impl State {
@@ -62,7 +62,7 @@ impl State {
                     ..ClassInput::default()
                 }))]
             }
-            Action::Counted(counted) => set(&mut self.counted, counted),
+            Action::Counted(counted) => set(&mut self.counted, counted.unpack()),
         }
     }
 }

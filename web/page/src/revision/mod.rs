@@ -17,7 +17,7 @@ use lesson::revision::{Card, Notes};
 use locale::{Language, say, text};
 use marks::Marks;
 use support::Rc;
-use wire::{Collected, Form, Purpose, ToWorker};
+use wire::{Collected, Form, Packed, Purpose, ToWorker};
 use yew::prelude::*;
 
 /// The revision that is shown.
@@ -48,7 +48,7 @@ pub(crate) enum Action {
         unread: Vec<Slot>,
         marks: Vec<Mark>,
     },
-    Collected(Collected),
+    Collected(Packed<Collected>),
     Answer {
         card: usize,
         value: String,
@@ -69,18 +69,23 @@ impl State {
                 self.failed = unread.iter().map(|slot| slot.file().to_owned()).collect();
                 vec![Effect::Workbench(ToWorker::Revise(file))]
             }
-            Action::Collected(Collected::Running { done, all }) => {
-                self.progress = Some((done, all));
+            Action::Collected(collected) => {
+                self.take_notes(collected.unpack());
                 Vec::new()
             }
-            Action::Collected(Collected::Done { mut notes, failed }) => {
+            Action::Answer { card, value, today } => self.answer(card, value, today),
+        }
+    }
+
+    fn take_notes(&mut self, collected: Collected) {
+        match collected {
+            Collected::Running { done, all } => self.progress = Some((done, all)),
+            Collected::Done { mut notes, failed } => {
                 notes.cards.retain(|card| self.marks.is_due(card));
                 self.failed.extend(failed);
                 self.answers = vec![None; notes.cards.len()];
                 (self.notes, self.progress) = (Rc::new(notes), None);
-                Vec::new()
             }
-            Action::Answer { card, value, today } => self.answer(card, value, today),
         }
     }
 

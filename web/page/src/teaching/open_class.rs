@@ -30,7 +30,7 @@ pub(crate) enum Grade {
     /// The teacher's texts or decisions may have changed elsewhere.
     Refresh,
     Export(Export),
-    Heard(Counted),
+    Heard(wire::Packed<Counted>),
     Clear,
 }
 
@@ -49,7 +49,7 @@ impl OpenClass {
         match grade {
             Grade::Heard(_) | Grade::Refresh if self.counted == Counted::Nothing => return effects,
             Grade::Heard(counted) => {
-                self.counted = counted;
+                self.counted = counted.unpack();
                 return effects;
             }
             Grade::Clear => {

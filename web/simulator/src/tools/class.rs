@@ -11,7 +11,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_common::lessons;
 use wire::files::{Read, refused};
-use wire::{ClassInput, Counted, Export, FromWorker, Notice};
+use wire::{ClassInput, Counted, Export, FromWorker, Notice, Packed};
 
 /// Real milliseconds of counting after which the simulator takes other orders.
 const PIECE_MS: f64 = 40.0;
@@ -96,7 +96,7 @@ impl Grading {
         self.exports.take().iter().flat_map(|export| offer(&report, export)).for_each(host::tell);
     }
 
-    fn start(self: &Rc<Self>, mut input: ClassInput, news: fn(Counted) -> FromWorker) {
+    fn start(self: &Rc<Self>, mut input: ClassInput, news: fn(Packed<Counted>) -> FromWorker) {
         let submissions = std::mem::take(&mut input.submissions);
         input.is_new_class = false;
         if submissions.is_empty() && self.settings.borrow().as_ref() == Some(&input) {
@@ -143,7 +143,7 @@ impl Grading {
     async fn in_pieces(
         &self,
         run: u32,
-        news: fn(Counted) -> FromWorker,
+        news: fn(Packed<Counted>) -> FromWorker,
         work: impl Fn() -> bool,
     ) -> bool {
         let mut told = None;
@@ -158,14 +158,14 @@ impl Grading {
             // The progress replaces the table, which should stay when no replay is left to run.
             let is_replayed = all > 0 && done == all;
             if !is_replayed && told.replace((done, all)) != Some((done, all)) {
-                host::tell(news(Counted::Running(done, all)));
+                host::tell(news(Packed::of(&Counted::Running(done, all))));
             }
             TimeoutFuture::new(0).await;
         }
         false
     }
 
-    async fn grade(self: Rc<Self>, run: u32, news: fn(Counted) -> FromWorker) {
+    async fn grade(self: Rc<Self>, run: u32, news: fn(Packed<Counted>) -> FromWorker) {
         if !self.in_pieces(run, news, || self.read_next()).await {
             return;
         }
@@ -180,7 +180,7 @@ impl Grading {
         if self.in_pieces(run, news, || self.class.borrow_mut().step(&course)).await {
             let report = support::Rc::new(self.class.borrow_mut().report(&course));
             self.report.replace(Some(report.clone()));
-            host::tell(news(Counted::Done(report)));
+            host::tell(news(Packed::of(&Counted::Done(report))));
             self.offer_exports();
         }
     }

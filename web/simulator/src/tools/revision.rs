@@ -9,7 +9,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use web_common::lessons;
-use wire::{Collected, FromWorker};
+use wire::{Collected, FromWorker, Packed};
 
 /// Real milliseconds of replay after which the simulator takes other orders.
 const PIECE_MS: f64 = 40.0;
@@ -38,14 +38,14 @@ impl Revision {
         }
         let (mut notes, mut failed) = (Notes::default(), Vec::new());
         for (done, work) in works.iter().enumerate() {
-            host::tell(FromWorker::Revised(Collected::Running { done, all: works.len() }));
+            report(&Collected::Running { done, all: works.len() });
             match self.notes_of(work).await {
                 _ if self.request.get() != request => return,
                 Some(more) => notes.append(more),
                 None => failed.push(work.lesson.clone()),
             }
         }
-        host::tell(FromWorker::Revised(Collected::Done { notes, failed }));
+        report(&Collected::Done { notes, failed });
     }
 
     async fn notes_of(&self, work: &Work) -> Option<Notes> {
@@ -57,6 +57,10 @@ impl Revision {
         self.known.borrow_mut().insert(key, notes.clone());
         Some(notes)
     }
+}
+
+fn report(progress: &Collected) {
+    host::tell(FromWorker::Revised(Packed::of(progress)));
 }
 
 async fn replay(work: &Work) -> Option<Notes> {
