@@ -39,7 +39,8 @@ fn the_offer_replaces_a_highlight_that_leads_nowhere() -> Result<()> {
     open(&journey, "?licao=conflito-de-porta")?;
     journey.see(".now [data-due]")?;
     run(&journey, "docker service rm web", "web")?;
-    journey.wait_for_text("[data-way-back]", "docker service rm web no node1")?;
+    journey.wait_for_text(".coach .note", "Você removeu o serviço web")?;
+    journey.wait_for_text("[data-way-back]", "docker service create --name web")?;
     journey.wait_until("!document.querySelector('.now [data-due]')")?;
     journey.screenshot("highlight-withdrawn", 1366, 650)?;
     journey.click("[data-way-back] .cmd button")?;
