@@ -80,19 +80,19 @@ impl Route {
     pub(super) fn tails_around(&self, command: usize) -> Vec<Tail> {
         let count = self.commands.len();
         let order = (0..=command.min(count)).rev().chain(command + 1..=count);
-        order.flat_map(|next| self.tails_at(next, next < command)).collect()
+        order.flat_map(|next| self.tails_at(next, command)).collect()
     }
 
     /// The student may have done any part of the work that precedes a command. The text's commands
     /// may also do the solution's work in other words, which must then not be done twice. No
-    /// highlight can ask for that work again, so a repeated command must do without it.
-    fn tails_at(&self, next: usize, is_repeated: bool) -> Vec<Tail> {
+    /// highlight can ask for that work again, so repeated commands must do without it.
+    fn tails_at(&self, next: usize, due: usize) -> Vec<Tail> {
         let first = next.checked_sub(1).map_or(0, |before| self.commands[before] + 1);
         let end = self.whole.entries.len();
         let last = self.commands.get(next).copied().unwrap_or(end);
         let starts = (first..=last).filter(|start| *start == first || self.is_own_work(start - 1));
-        let starts =
-            starts.filter(|start| !is_repeated || !(*start..last).any(|it| self.is_own_work(it)));
+        let repeated = self.commands.iter().take(due).skip(next).last().copied().unwrap_or(0);
+        let starts = starts.filter(|start| !(*start..repeated).any(|it| self.is_own_work(it)));
         let mut ways = Vec::from_iter(starts.map(|start| tail(&self.whole, start)));
         if (last..end).any(|place| self.is_own_work(place)) {
             let kept = (0..end).filter(|place| *place < last || !self.is_own_work(*place));
