@@ -83,7 +83,7 @@ pub struct Collector {
     replay: Replay,
     file: String,
     record: WorkMetadata,
-    /// The replay ends once so many steps have passed.
+    /// The number of passed steps at which the replay stops.
     passed: usize,
     /// The ids and the values of the answers that a check has refused.
     refused: Vec<(String, String)>,

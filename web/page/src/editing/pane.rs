@@ -198,7 +198,7 @@ fn editor(props: &Props, opened: &Opened, saved: Option<&str>) -> Html {
                 }
             </TextEditor>
             <Cursor {to} dispatch={dispatch.clone()} />
-            // An absent block keeps its place, or Yew would rebuild the editor with its cursor.
+            // An absent block keeps its place, or Yew would rebuild the editor and lose focus.
             { curly.map(|curly| curly_quotes(props, at, curly)).unwrap_or_default() }
             if let Some(in_file) = in_file {
                 { conflict(props, in_file) }

@@ -1,5 +1,5 @@
-//! The choice of a route. A route is a place in the course's list of routes, and the place behind
-//! that list stands for the whole course.
+//! The route selector. A route is an index into the course's routes, and the index after the last
+//! one means the whole course.
 
 use super::Props;
 use crate::lessons::progress::Progress;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The first lesson of the route that follows the course's page.
 const DEFAULT: &str = "servicos-em-uma-hora.md";
 
-/// The route that the home lists. The default one is for a student who has not begun another way.
+/// The chosen route, or else the default one. Work outside the default route shows all lessons.
 pub(super) fn shown(progress: &Progress) -> usize {
     let (routes, whole) = (&course().routes, Stretch::of_course().lessons);
     let chosen = routes.iter().position(|route| Some(route) == progress.route());

@@ -26,7 +26,7 @@ pub(crate) struct Props {
     pub(crate) is_asked_for: bool,
     pub(crate) can_explain: bool,
     pub(crate) is_small: bool,
-    /// So many percent of the kept work are replayed.
+    /// The progress in percent, while saved work is being replayed.
     pub(crate) replayed: Option<u32>,
     pub(crate) hang: Option<String>,
     pub(crate) undone: Option<String>,

@@ -162,7 +162,7 @@ impl Action {
             || matches!(self, Self::Revise(_))
     }
 
-    /// Whether the student has chosen where to be.
+    /// Whether the student opens another screen or lab with it.
     pub(crate) const fn is_navigation(&self) -> bool {
         use LabCommand::{Anew, Model, OpenSlot, Restart};
         matches!(self, Self::Go(_) | Self::Page(Intent::Screen(_) | Intent::DrawIncident { .. }))
