@@ -449,3 +449,22 @@ fn only_the_answer_key_of_a_printout_has_the_solutions() {
         assert_eq!(export(&file, &[flag]), (Some(1), String::new()), "{to} {flag}");
     }
 }
+
+#[test]
+fn marked_choices_grade_an_exam_when_reworded_but_not_when_reordered() {
+    let exam = |choices: &str| {
+        let step = |title| format!("## {title}\n```ask\n{title}?\n{choices}```\n");
+        let header = "---\nid: p\ntitle: P\ncluster: 1 machine\nexam: yes\n---\n";
+        [header.to_owned(), step("Um"), step("Dois")].concat()
+    };
+    let work = sits(&exam("- [ ] Não\n- [x] Sim\n"), 1, 5).to_text();
+    let passed = |choices: &str| {
+        let mut class = Class::default();
+        class.set_own_files(vec![OwnFile::new("prova.md", &exam(choices))]);
+        class.add("a.json", Ok(work.as_bytes()));
+        let report = class.report(&|_| None);
+        report.open_questions().next().is_none().then(|| report.rows[0].passed())
+    };
+    assert_eq!(passed("- [ ] Nunca\n- [x] Sempre\n"), Some(2));
+    assert_eq!(passed("- [x] Sim\n- [ ] Não\n"), None);
+}

@@ -88,8 +88,15 @@ fn renamed(line: &str, renames: &str) -> String {
 }
 
 fn bones(text: &str) -> Vec<Bone> {
-    let bone = |(number, at, line)| Some((number, bone(at, line)?));
-    lines(text).into_iter().filter_map(bone).collect()
+    let placed = lines(text);
+    let choices = lesson_text::choices::of_file(&placed);
+    let bone = |&(number, at, line): &(u32, At<'_>, &str)| match choices.get(&number) {
+        Some(choice) if choice.value.is_none() => {
+            Some((number, line.trim().strip_suffix(choice.text)?.to_owned()))
+        }
+        _ => Some((number, bone(at, line)?)),
+    };
+    placed.iter().filter_map(bone).collect()
 }
 
 /// The part of a line that may not differ; none if the line is all text.

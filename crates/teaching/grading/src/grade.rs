@@ -192,10 +192,10 @@ fn other_count(work: &Work, player: &Player) -> Option<Remark> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use authoring::skeleton;
     use lesson::playthrough::replay::{lesson_of, replay};
     use lesson::work::{Head, TimedInput};
     use terminal::WorkbenchInput;
+    use test_support::one_step_lesson;
 
     fn work(lines: &[(u64, &str)]) -> Work {
         let typed = |(at, line): &(u64, &str)| {
@@ -217,7 +217,7 @@ mod tests {
                 continues: false,
             },
         );
-        let head = Head { seed: 3, text: Some(skeleton("x", "X")), ..Head::default() };
+        let head = Head { seed: 3, text: Some(one_step_lesson("x", "X")), ..Head::default() };
         Work::new("x.md", head, inputs, 90_000_000, 0)
     }
 

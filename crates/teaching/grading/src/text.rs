@@ -7,6 +7,7 @@ use super::report::{plain, plain_label};
 use super::submission_path::base;
 use authoring::translation;
 use lesson::checks::condition::Line;
+use lesson::format::ask::Ask;
 use lesson::format::attached;
 use lesson::format::edition::{for_students, homework_of_release_1_4, in_mode, with_homework};
 use lesson::format::saved::as_meant;
@@ -64,6 +65,7 @@ pub(crate) struct Text {
 struct StepOutline {
     id: String,
     judges_answer: bool,
+    asks: Vec<Ask>,
 }
 
 /// A text without what an editor or a way of sharing changes in it.
@@ -173,6 +175,19 @@ impl Text {
     pub(crate) fn has_rules_of(&self, other: &Self) -> bool {
         (&self.title, self.is_exam()) == (&other.title, other.is_exam())
             && self.student_rules() == other.student_rules()
+            && !self.has_moved_choice_of(other)
+    }
+
+    /// Whether a choice has another value here, as when marked choices were reordered. The saved
+    /// answers would then mean other choices.
+    fn has_moved_choice_of(&self, other: &Self) -> bool {
+        let [own, others] = [self, other].map(|it| it.steps().iter().flat_map(|step| &step.asks));
+        own.into_iter().any(|ask| {
+            let same = others.clone().filter(|other| other.id == ask.id);
+            same.flat_map(|other| &other.choices).any(|(value, text)| {
+                ask.choices.iter().any(|choice| choice.1 == *text && choice.0 != *value)
+            })
+        })
     }
 
     /// Equal for texts that give every work the same grade, under the same title.
@@ -203,6 +218,7 @@ impl Text {
         let outline = |step: Step| StepOutline {
             judges_answer: step.check.lines.iter().any(Line::judges_answer),
             id: step.check.id,
+            asks: step.asks,
         };
         self.steps.get_or_init(|| {
             self.lesson().into_iter().flat_map(|it| it.steps).map(outline).collect()
@@ -225,6 +241,7 @@ impl Text {
             self.steps().iter().any(|own| own.id == asked.id && own.judges_answer)
         };
         self.has_lab_of(earlier)
+            && !self.has_moved_choice_of(earlier)
             && earlier.steps().iter().filter(|step| step.judges_answer).all(is_answered)
     }
 }

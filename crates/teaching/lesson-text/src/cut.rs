@@ -56,7 +56,9 @@ pub(crate) fn key(text: &str) -> String {
 pub fn passages(file: &str) -> Vec<Passage> {
     let mut cutter = Cutter { file, all: Vec::new(), line: 0, open: None };
     let is_drawing = ["<svg", "<?xml"].iter().any(|begin| file.trim_start().starts_with(begin));
-    for (number, at, line) in lines(file) {
+    let placed = lines(file);
+    let choices = crate::choices::of_file(&placed);
+    for (number, at, line) in placed {
         cutter.line = number;
         match at {
             _ if is_drawing => cutter.drawing(line),
@@ -65,7 +67,7 @@ pub fn passages(file: &str) -> Vec<Passage> {
             At::Text => cutter.prose(line),
             At::Block("check") => cutter.check(line),
             At::Block("feedback") => cutter.rule(line),
-            At::Block("ask") => cutter.question(line),
+            At::Block("ask") => cutter.question(line, choices.get(&number).map(|it| it.text)),
             At::Block("console" | "solution") => cutter.transcript(line),
             At::Block("text") => cutter.begin(line, Setting::Plain),
             At::Fence(_) | At::Block(_) => {}
@@ -173,9 +175,9 @@ impl Cutter<'_> {
         }
     }
 
-    fn question(&mut self, line: &str) {
-        if let Some(choice) = line.trim_start().strip_prefix("- ") {
-            self.begin(choice.split_once(':').map_or("", |(_, text)| text), Setting::Plain);
+    fn question(&mut self, line: &str, choice: Option<&str>) {
+        if line.trim_start().starts_with("- ") {
+            self.begin(choice.unwrap_or_default(), Setting::Plain);
         } else if !(line.starts_with("id ")
             || line.trim() == "long"
             || picked(line).is_some()

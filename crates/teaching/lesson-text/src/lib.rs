@@ -9,6 +9,7 @@
 //! This crate knows no lab, because the chores need it. A link finds its lesson by a hash of what
 //! [`translate`] made, so after a change of that function `cargo xtask editions` keeps whole texts.
 
+pub mod choices;
 mod cut;
 pub mod header;
 pub mod lines;

@@ -1,6 +1,7 @@
 //! Slips in the steps that can be told without playing them: machines that the cluster lacks,
 //! answers that the page cannot give, values that a column never has.
 
+use lesson::checks::columns::NO_NODES;
 use lesson::checks::condition::{
     Cmp, Condition, Kind, Object, Response, Select, Sight, Value, Visit, Where,
 };
@@ -366,6 +367,10 @@ impl<'a> Look<'a> {
     fn object(&mut self, object: &Object) {
         match &object.select {
             Select::All => {}
+            Select::Name(name) if let Some(name) = literal(name).filter(|it| it.ends_with('*')) => {
+                let text = format!("{}[name ~ \"{name}\"]", object.kind.word());
+                self.error("E125", say!("advice.star-in-name"), say!("advice.write", text));
+            }
             Select::Name(name) => self.value(object.kind, "name", Cmp::Eq, name),
             Select::Where(all) => {
                 all.iter().for_each(|(field, cmp, v)| self.value(object.kind, field, *cmp, v));
@@ -402,6 +407,9 @@ impl<'a> Look<'a> {
         match (kind, field) {
             (_, "node") | (Kind::Machine | Kind::Node, "name" | "hostname") if !is_drawn(text) => {
                 self.machine(text, &[]);
+            }
+            (Kind::Service, "nodes") if text != NO_NODES => {
+                text.split(',').for_each(|name| self.machine(name.trim(), &[NO_NODES]));
             }
             (Kind::Service, "replicas" | "running") if text.parse::<u32>().is_ok() => {
                 let message = say!("advice.bare-replicas", number = text);

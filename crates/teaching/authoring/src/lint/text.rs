@@ -7,6 +7,7 @@ use lesson::checks::{capture, columns};
 use lesson::format::attached::is_figure;
 use lesson::format::diagnostic::{Findings, meant_or_all, nearest};
 use lesson::{Lesson, Position, Step};
+use lesson_text::choices;
 use lesson_text::lines::{At, FENCES, is_outcome, lines, split_message};
 use locale::{Text, say, text};
 
@@ -46,6 +47,11 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
             }
         }
     }
+    let choices = choices::of_file(&lines);
+    // A misspelt mark would become a part of the value or of the text.
+    let is_read = |number| {
+        choices.get(&number).is_some_and(|it| !it.value.unwrap_or(it.text).starts_with('['))
+    };
     let first_step = lesson.steps.first().map_or(0, |step| step.check.place.line);
     for (k, &(number, at, line)) in lines.iter().enumerate() {
         let (place, bare) = (Position::of(number), line.trim());
@@ -69,6 +75,7 @@ pub(super) fn look(text: &str, lesson: &Lesson, found: &mut Findings) {
             }
             At::Text => prose(bare, place, found),
             At::Block("check") if !bare.starts_with('#') => message(bare, place, found),
+            At::Block("ask") if is_read(number) => {}
             At::Block("ask") => choice(line, place, found),
             At::Block("feedback") if is_outcome(line) && bare.contains(['"', '=']) => {
                 found.warn(
@@ -259,7 +266,8 @@ fn references(
         }
         match (kinds.iter().find(|(name, _)| *name == var), field) {
             (Some((_, kind)), Some(field)) => {
-                let known: Vec<&str> = columns::names(*kind).collect();
+                let known = columns::listed(*kind);
+                let known = Vec::from_iter(known.iter().map(String::as_str));
                 if !columns::has(*kind, field) {
                     let message =
                         say!("advice.unknown-field", variable = var, kind = kind.word(), field);

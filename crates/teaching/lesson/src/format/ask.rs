@@ -7,6 +7,7 @@ use crate::checks::hashed_answer;
 use crate::format::diagnostic::Findings;
 use crate::format::draw::mixed;
 use crate::format::grammar::{Lines, outcomes};
+use lesson_text::choices::{self, Choice, Mark};
 use lesson_text::lines::{is_outcome, picked};
 use locale::say;
 use serde::{Deserialize, Serialize};
@@ -24,6 +25,9 @@ pub struct Ask {
     pub choices: Vec<(String, String)>,
     /// Several choices may be ticked.
     pub several: bool,
+    /// The values of the choices that are marked `[x]`, joined by `+`.
+    #[serde(skip)]
+    pub marked: Option<String>,
     /// The line `long`: the answer is some sentences, and gets a field of several lines.
     pub is_long: bool,
     /// The line `pick N`: each learner sees so many of the choices, in an order of their own.
@@ -39,7 +43,8 @@ pub struct Ask {
 impl Ask {
     /// Reads an `ask` block.
     pub(crate) fn read(lines: &Lines<'_>, found: &mut Findings) -> Self {
-        let mut ask = Self::default();
+        let choices = choices::of_block(lines.iter());
+        let mut ask = Self { several: is_multiple(choices.values()), ..Self::default() };
         for (number, line) in lines.iter() {
             if let Some(id) = line.strip_prefix("id ") {
                 id.trim().clone_into(&mut ask.id);
@@ -48,12 +53,8 @@ impl Ask {
                 ask.is_long = true;
             } else if let Some(count) = picked(line) {
                 ask.pick = Some(count);
-            } else if let Some(choice) = line.trim_start().strip_prefix("- ") {
-                let ticked = choice.strip_prefix("[ ] ");
-                ask.several |= ticked.is_some();
-                if let Some((value, text)) = ticked.unwrap_or(choice).split_once(':') {
-                    ask.choices.push((value.trim().into(), text.trim().into()));
-                }
+            } else if line.trim_start().starts_with("- ") {
+                choices.get(&number).into_iter().for_each(|choice| ask.add_choice(choice));
             } else if let Some((value, _)) = ask.choices.last().filter(|_| is_outcome(line)) {
                 ask.outcomes.extend(outcomes(lines, number, line, value, found));
             } else if !line.trim().is_empty() {
@@ -68,6 +69,15 @@ impl Ask {
             found.warn(ask.place, "W409", say!("finding.ask.long-with-choices"), help);
         }
         ask
+    }
+
+    fn add_choice(&mut self, choice: &Choice<'_>) {
+        let value = choice.value_at(self.choices.len());
+        if choice.mark == Mark::Right {
+            let earlier = self.marked.take().map(|values| values + "+").unwrap_or_default();
+            self.marked = Some(earlier + &value);
+        }
+        self.choices.push((value, choice.text.to_owned()));
     }
 
     /// Keeps `pick` choices, among them those that the check names, and shuffles them. A check that
@@ -131,6 +141,14 @@ impl Ask {
             .peekable();
         let counts = wanted.peek().is_some() || !self.outcomes.is_empty();
         counts && wanted.all(|value| matches!(value, Value::Text(any) if any == "*"))
+    }
+}
+
+/// Whether the student may tick several of these choices. One `[x]` asks for a single choice.
+pub(crate) fn is_multiple<'c>(choices: impl Iterator<Item = &'c Choice<'c>> + Clone) -> bool {
+    match choices.clone().filter(|choice| choice.mark == Mark::Right).count() {
+        0 => choices.into_iter().any(|choice| choice.mark == Mark::Empty),
+        right => right > 1,
     }
 }
 

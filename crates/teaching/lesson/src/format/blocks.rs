@@ -8,6 +8,7 @@ use crate::format::diagnostic::{Findings, did_you_mean};
 use crate::format::grammar::{Lines, check_block, feedback_block};
 use crate::format::lesson::{Lesson, Step, UNRESOLVED};
 use crate::format::markdown::{Block, blocks_within, sections};
+use crate::format::marked;
 use crate::format::open::Opened;
 use crate::format::scope::{self, Scope, Scoped};
 use crate::format::summary::Summary;
@@ -175,8 +176,11 @@ fn fence(
         "solution" => step.solutions.push(transcript(&lines, found)),
         "wrong" => step.wrong.push(transcript(&lines, found)),
         "ask" => {
-            let ask = Ask::read(&lines, found);
+            let mut ask = Ask::read(&lines, found);
             if ask.id.is_empty() {
+                ask.place = place;
+            }
+            if ask.id.is_empty() && ask.marked.is_none() {
                 found.error(
                     place,
                     "E113",
@@ -257,6 +261,7 @@ fn file(text: &str) -> Option<(String, String, String)> {
 
 /// Files a step.
 pub(super) fn finish(mut step: Step, lesson: &mut Lesson, found: &mut Findings) {
+    marked::complete_check(&mut step, lesson.steps.len() + 1, found);
     if step.check.id.is_empty() {
         if step.heading.is_empty() && step.body.is_empty() {
             return;
@@ -267,13 +272,17 @@ pub(super) fn finish(mut step: Step, lesson: &mut Lesson, found: &mut Findings) 
     }
     if step.solutions.is_empty() && !lesson.is_student_edition {
         // Students see an exam's `console` blocks.
-        if step.console.entries.is_empty() || lesson.is_exam() {
+        let has_console = !step.console.entries.is_empty() && !lesson.is_exam();
+        if !has_console && !marked::checks_only_marks(&step) {
             let message = say!("finding.step.no-solution", step = step.check.id);
             let help = say!("finding.step.no-solution.help");
             found.error(step.place, "E116", message, help);
         } else {
             step.solutions.push(step.console.clone());
         }
+    }
+    for solution in &mut step.solutions {
+        marked::complete_solution(solution, &step.asks);
     }
     for ask in &mut step.asks {
         ask.guess = !lesson.is_exam() && ask.is_guess_in(&step.check);

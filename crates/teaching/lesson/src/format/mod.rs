@@ -18,6 +18,7 @@ pub mod language;
 pub mod lesson;
 pub mod link;
 pub mod markdown;
+mod marked;
 pub mod names;
 pub mod open;
 pub mod outline;

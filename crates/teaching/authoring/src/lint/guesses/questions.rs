@@ -5,24 +5,26 @@ use super::conditions::{Beginning, Words, is_sign};
 use super::{Block, Review, Row, replace_by, rows};
 use crate::draft::write;
 use lesson::{Lesson, Position};
+use lesson_text::choices::{self, Choice, Mark};
 use lesson_text::lines::is_choice;
 use locale::say;
 
 pub(super) fn look(lesson: &Lesson, blocks: &[Block<'_>], review: &mut Review) {
     let asks = lesson.steps.iter().flat_map(|step| &step.asks);
     let mut taken: Vec<String> = asks.map(|ask| ask.id.clone()).collect();
+    blocks.iter().for_each(|block| refuse_drawn_mark(block, review));
     let mut rest = blocks;
     for (index, step) in lesson.steps.iter().enumerate() {
         let end = lesson.steps.get(index + 1).map_or(u32::MAX, |next| next.place.line);
         let (own, later) = rest.split_at(rest.partition_point(|block| block.opening < end));
         rest = later;
         // Where a draw chooses among blocks, the text does not tell which belong together.
-        if own.iter().flat_map(|block| block.rows.first()).any(|row| is_choice(row.text)) {
+        if own.iter().any(is_variant) {
             continue;
         }
         let check = rows(own, &["check"]);
         let mut ids = Vec::new();
-        for ask in own.iter().filter(|block| block.name == "ask") {
+        for ask in own.iter().filter(|block| block.name == "ask" && first_mark(block).is_none()) {
             let id = name_question(ask, free_id(&step.check.id, &check, &taken), review);
             taken.push(id.clone());
             ids.push(id);
@@ -31,6 +33,25 @@ pub(super) fn look(lesson: &Lesson, blocks: &[Block<'_>], review: &mut Review) {
         for solution in own.iter().filter(|block| block.name == "solution") {
             complete(solution, &ids, &check, review);
         }
+    }
+}
+
+fn is_variant(block: &Block<'_>) -> bool {
+    block.rows.first().is_some_and(|row| is_choice(row.text))
+}
+
+/// A question's first choice with an `[x]`, and its line.
+fn first_mark<'t>(block: &Block<'t>) -> Option<(u32, Choice<'t>)> {
+    let rows = block.rows.iter().filter(|_| block.name == "ask").map(|row| (row.number, row.text));
+    choices::of_block(rows).into_iter().find(|(_, choice)| choice.mark == Mark::Right)
+}
+
+/// A student edition has one check for all draws, so it cannot hold a mark that depends on them.
+fn refuse_drawn_mark(block: &Block<'_>, review: &mut Review) {
+    let Some((line, choice)) = first_mark(block) else { return };
+    let has_drawn_value = choice.value.is_some_and(|value| value.contains('{'));
+    if is_variant(block) || has_drawn_value {
+        review.tell(line, "E123", say!("advice.drawn-mark"), say!("advice.drawn-mark.help"));
     }
 }
 

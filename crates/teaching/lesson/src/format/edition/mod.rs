@@ -7,6 +7,7 @@
 mod answers;
 mod checks;
 mod commands;
+mod marks;
 mod prose;
 mod review;
 
@@ -63,7 +64,7 @@ pub fn with_homework(text: &str, is_homework: bool) -> String {
 
 fn write_edition(whole: &str, mode: Mode, version: Version) -> String {
     let (text, trailer) = attached::split(whole);
-    let text = as_meant(text);
+    let text = marks::with_inferred_lines(&as_meant(text));
     let header = Header::read(&text).ok().filter(|_| mode != Mode::Practice);
     let Some(header) = header else { return whole.to_owned() };
     let body = Edition::new(&header, mode, version).markdown(&text[header.end..]);
@@ -167,7 +168,7 @@ impl Edition {
             "hint" => self.markdown(text),
             "feedback" => self.feedback(text),
             "check" => self.check(text),
-            "ask" => self.ask(text),
+            "ask" => self.ask(&marks::without_marks(text)),
             "setup" => commands::setup(text),
             "console" => commands::console(text),
             _ => text.to_owned(),
