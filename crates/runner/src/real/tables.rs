@@ -212,11 +212,25 @@ fn service(service: &Value, swarm: &Answers) -> Row {
         .with("image", familiar(&text(template, "/ContainerSpec/Image")))
         .with("ports", ports.into_iter().map(published).collect::<Vec<_>>().join(", "))
         .with_some("update", some(text(service, "/UpdateStatus/State")))
+        .with("nodes", running_nodes(service, swarm))
         .with("constraint", joined(template, "/Placement/Constraints", ""))
         .with("env", joined(template, "/ContainerSpec/Env", ""))
         .with("secret", joined(template, "/ContainerSpec/Secrets", "/SecretName"))
         .with("config", joined(template, "/ContainerSpec/Configs", "/ConfigName"))
         .with("network", networks.join(","))
+}
+
+fn running_nodes(service: &Value, swarm: &Answers) -> String {
+    let has_task = |node: &&Value| {
+        objects(swarm, "tasks").iter().any(|task| {
+            text(task, "/ServiceID") == text(service, "/ID")
+                && text(task, "/NodeID") == text(node, "/ID")
+                && text(task, "/Status/State") == "running"
+        })
+    };
+    let up = objects(swarm, "nodes").iter().filter(|node| text(node, "/Status/State") != "down");
+    let names = Vec::from_iter(up.filter(has_task).map(hostname));
+    lesson::checks::columns::node_list(names.iter().map(String::as_str))
 }
 
 /// The ports that a service publishes through the routing mesh.

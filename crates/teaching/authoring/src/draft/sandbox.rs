@@ -104,6 +104,8 @@ impl Stage {
     /// A workbench when nothing is under way any more, or after the minute that a check waits.
     pub(crate) fn settled(workbench: &Workbench) -> Workbench {
         let mut later = workbench.clone();
+        // A write that a follower has yet to hear of leaves the lab quiet.
+        later.advance(api::SECOND_US);
         while !later.lab().quiet() && later.now().since_us(workbench.now()) < 60_000_000 {
             step(&mut later);
         }

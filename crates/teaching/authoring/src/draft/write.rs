@@ -88,11 +88,6 @@ pub(crate) fn around(part: &str) -> String {
     value(&format!("*{part}*"))
 }
 
-/// A glob for a constraint. The blanks around its sign are the learner's choice.
-pub(crate) fn constraint_glob(constraint: &str) -> String {
-    around(&constraint.replace(' ', "").replace("==", "*==*").replace("!=", "*!=*"))
-}
-
 /// The words of a check line that choose one object.
 pub(crate) fn selector(fact: &Fact<'_>) -> String {
     let kind = fact.kind.word();

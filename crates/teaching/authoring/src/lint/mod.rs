@@ -17,6 +17,7 @@ use lesson::format::draw::filled;
 use lesson::format::markdown::{Block, Inline, Mention, blocks, links, mentions};
 use lesson::format::saved::as_meant;
 use lesson::{Lesson, Position};
+use lesson_text::choices;
 use lesson_text::header::key_of;
 use lesson_text::lines::{At, is_outcome, lines};
 use locale::say;
@@ -126,12 +127,14 @@ fn advise(
     exists: &dyn Fn(&str) -> bool,
 ) -> Vec<Diagnostic> {
     let mut found = Findings::new(file);
-    for (number, at, line) in lines(text) {
+    let placed = lines(text);
+    let choices = choices::of_file(&placed);
+    for (number, at, line) in placed {
         let shown = match at {
             At::Block("ask") if line.starts_with("id ") || is_outcome(line) => continue,
             // what a choice shows stands behind its value
             At::Block("ask") if line.trim_start().starts_with("- ") => {
-                line.split_once(':').map_or("", |(_, text)| text)
+                choices.get(&number).map_or("", |choice| choice.text)
             }
             At::Block("ask") => line,
             At::Front if key_of(line) == "requires" => {

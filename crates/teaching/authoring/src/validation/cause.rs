@@ -516,6 +516,11 @@ fn absent(object: &Object, origins: &Origins<'_>, scene: &CheckContext<'_>) -> O
     let all = scene.select(&Object { kind, select: Select::All })?;
     match &object.select {
         _ if all.is_empty() => Some(say!("proof.instead.no-object", kind = word)),
+        Select::Name(Value::Word(name) | Value::Text(name))
+            if all.iter().any(|task| task.field("service").as_ref() == Some(name)) =>
+        {
+            Some(say!("proof.instead.service-as-task", name))
+        }
         Select::Name(Value::Word(name) | Value::Text(name)) => {
             let names: Vec<&str> = all.iter().take(12).map(|fact| &*fact.name).collect();
             let origin = origins.of_value(

@@ -21,6 +21,12 @@ pub(crate) const COMMON: [&str; 2] = ["id", "name"];
 /// The columns of a service that give its tasks as a fraction.
 pub(crate) const FRACTIONS: [&str; 2] = ["replicas", "running"];
 
+/// The columns of a service that list nodes.
+pub const NODE_LISTS: [&str; 2] = ["nodes", "fits"];
+
+/// The value of the column `nodes` for a service that runs nowhere.
+pub const NO_NODES: &str = "none";
+
 /// Columns whose name goes on behind a dot, with the kinds that have them.
 const PREFIXED: [(Kind, &str); 6] = [
     (Kind::Node, "label."),
@@ -66,6 +72,13 @@ pub fn has(kind: Kind, column: &str) -> bool {
 /// The beginnings of a kind's columns whose name goes on behind a dot.
 pub fn prefixes(kind: Kind) -> impl Iterator<Item = &'static str> {
     PREFIXED.iter().filter(move |(own, _)| *own == kind).map(|(_, prefix)| *prefix)
+}
+
+/// All columns of a kind, as a message lists them.
+#[must_use]
+pub fn listed(kind: Kind) -> Vec<String> {
+    let prefixed = prefixes(kind).map(|prefix| [prefix, "…"].concat());
+    names(kind).map(str::to_owned).chain(prefixed).collect()
 }
 
 /// Whether real machines cannot be asked for a column.
@@ -135,6 +148,7 @@ columns!(SERVICE, service((view, lab): (&ServiceView, &Lab)) {
     "secret" => Some(file_names(&view.service.spec.task.container.secrets)),
     "config" => Some(file_names(&view.service.spec.task.container.configs)),
     "network" => Some(service_networks(&view.service, lab.view().swarm.as_deref()?)),
+    "nodes" => Some(running_nodes(&view.service, lab.view().swarm.as_deref()?)),
     "fits" => Some(fitting_nodes(&view.service, lab.view().swarm.as_deref()?)),
     "mount" => Some(service_mounts(&view.service)),
     "versions" => Some(versions(&view.service, lab.view().swarm.as_deref()?).to_string()),
@@ -385,6 +399,21 @@ fn container_status(container: &ContainerView, now: Timestamp) -> String {
         ..api::ContainerState::default()
     };
     docker::container_status(&state, now)
+}
+
+/// The value of the column `nodes` for these hostnames.
+pub fn node_list<'n>(hostnames: impl IntoIterator<Item = &'n str>) -> String {
+    let names = Vec::from_iter(BTreeSet::from_iter(hostnames));
+    if names.is_empty() { NO_NODES.into() } else { names.join(",") }
+}
+
+/// The last known state of a task on a node that is down does not count.
+fn running_nodes(service: &api::Service, swarm: &SwarmView) -> String {
+    let tasks = swarm.tasks.iter().filter(|task| {
+        task.service_id == Some(service.id) && task.status.state == api::TaskState::Running
+    });
+    let nodes = tasks.filter_map(|task| swarm.node(task.node_id?));
+    node_list(nodes.filter(|node| node.status.state != NodeState::Down).map(|node| hostname(node)))
 }
 
 /// The nodes that a service's constraints admit, whether or not they take tasks now.

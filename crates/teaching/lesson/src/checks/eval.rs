@@ -208,6 +208,9 @@ impl<'a> CheckContext<'a> {
         {
             wanted = number.to_string().into();
         }
+        if let Some(holds) = typed_value::placement(fact.kind, field, &actual, cmp, &wanted) {
+            return holds;
+        }
         // Recorded lessons count the containers that a student has started by the typed image.
         let is_exact = field == "image" && fact.is_container_of_task();
         if !is_exact && typed_value::is_same(field, &actual, cmp, &wanted) {
@@ -497,7 +500,7 @@ fn printed(
 }
 
 /// Text without case; `<` and its kin only between whole numbers.
-fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
+pub(super) fn compare(actual: &str, cmp: Cmp, wanted: &str) -> bool {
     if cmp == Cmp::Eq && actual.is_ascii() && wanted.is_ascii() {
         return actual.eq_ignore_ascii_case(wanted);
     }

@@ -1,7 +1,8 @@
 //! Reads a check's value as people type it in a command: `80:8080`, `nginx`, `128M`, `5s`.
 
-use crate::checks::condition::Cmp;
-use crate::checks::eval::glob;
+use crate::checks::condition::{Cmp, Kind};
+use crate::checks::eval::{compare, glob};
+use std::collections::BTreeSet;
 
 /// `docker inspect` counts CPUs in billionths. Nobody asks for fewer of those than this.
 const MIN_NANO_CPUS: i64 = 1_000_000;
@@ -26,6 +27,37 @@ pub(super) fn is_same(column: &str, actual: &str, cmp: Cmp, typed: &str) -> bool
         "ports" => port_pattern(typed).is_some_and(|pattern| glob(&pattern, actual)),
         _ => false,
     }
+}
+
+/// Compares a column that says where a service runs or may run. `None` for any other column.
+pub(super) fn placement(
+    kind: Kind,
+    column: &str,
+    actual: &str,
+    cmp: Cmp,
+    typed: &str,
+) -> Option<bool> {
+    if column == "constraint" || column.ends_with(".Placement.Constraints") {
+        return Some(compare(&compact(actual), cmp, &compact(typed)));
+    }
+    if (kind, column) != (Kind::Service, "nodes") {
+        return None;
+    }
+    let [actual, typed] = [actual, typed]
+        .map(|list| BTreeSet::from_iter(list.split(',').map(|name| name.trim().to_lowercase())));
+    match cmp {
+        Cmp::Eq => Some(actual == typed),
+        // `nodes != node4` is read as "it does not run on node4", wherever else it runs.
+        Cmp::Ne => Some(actual.is_disjoint(&typed)),
+        _ => None,
+    }
+}
+
+/// Constraints without the blanks that Swarm trims from each key and value.
+fn compact(constraints: &str) -> String {
+    ["==", "!=", ","].iter().fold(constraints.to_owned(), |text, sign| {
+        Vec::from_iter(text.split(sign).map(str::trim)).join(sign)
+    })
 }
 
 fn short_image(image: &str) -> &str {

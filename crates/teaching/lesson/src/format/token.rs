@@ -36,13 +36,45 @@ pub(crate) struct Slip {
 /// The way out of a [`Slip`].
 #[derive(Debug)]
 pub(crate) enum Fix {
-    /// The line has a misspelling of this word.
-    Meant(&'static str),
+    /// The word at the slip's column may be a misspelling. `otherwise` is the advice if it is not.
+    Meant { word: String, otherwise: String },
     /// Any other advice; it may be empty.
     Advice(String),
 }
 
+/// A suggestion is dropped if its line needs more corrections than this.
+const MAX_CORRECTIONS: usize = 3;
+
+impl Fix {
+    pub(crate) fn meant(word: Option<impl Into<String>>, otherwise: String) -> Self {
+        match word {
+            Some(word) => Self::Meant { word: word.into(), otherwise },
+            None => Self::Advice(otherwise),
+        }
+    }
+}
+
 impl Slip {
+    /// Keeps a suggested word only if `read` accepts the line with it. Further misspellings in the
+    /// line are corrected for that test too.
+    pub(crate) fn verified(self, text: &str, read: &dyn Fn(&str) -> Result<(), Self>) -> Self {
+        let mut line = self.corrected(text);
+        for _ in 0..MAX_CORRECTIONS {
+            let Some(text) = line else { break };
+            let Err(next) = read(&text) else { return self };
+            line = next.corrected(&text);
+        }
+        let (Fix::Meant { otherwise: advice, .. } | Fix::Advice(advice)) = self.fix;
+        Self { fix: Fix::Advice(advice), ..self }
+    }
+
+    fn corrected(&self, text: &str) -> Option<String> {
+        let Fix::Meant { word, .. } = &self.fix else { return None };
+        let (start, _) = text.char_indices().nth(self.column as usize)?;
+        let rest = text[start..].trim_start_matches(is_in_word);
+        Some([&text[..start], word, rest].concat())
+    }
+
     /// A line that the grammar does not allow.
     pub(crate) fn syntax(column: u32, message: String, help: String) -> Self {
         Self { column, code: "E103", message, fix: Fix::Advice(help) }
@@ -51,7 +83,7 @@ impl Slip {
     /// Notes the slip as an error. `start` is where the text that was read begins.
     pub(crate) fn report(self, start: Position, found: &mut Findings) {
         let help = match self.fix {
-            Fix::Meant(meant) => say!("finding.did-you-mean", meant),
+            Fix::Meant { word, .. } => say!("finding.did-you-mean", meant = word),
             Fix::Advice(help) => help,
         };
         let place = Position { column: start.column + self.column, ..start };
@@ -60,6 +92,10 @@ impl Slip {
 }
 
 const SPECIAL: &str = "\"[]{}=<>~!,";
+
+fn is_in_word(c: char) -> bool {
+    !c.is_whitespace() && !SPECIAL.contains(c)
+}
 
 pub(crate) fn tokens(text: &str) -> Result<Tokens, Slip> {
     let chars: Vec<char> = text.chars().collect();
@@ -94,11 +130,7 @@ pub(crate) fn tokens(text: &str) -> Result<Tokens, Slip> {
                 ));
             }
             _ => {
-                let word: String = chars
-                    .iter()
-                    .skip(at)
-                    .take_while(|c| !c.is_whitespace() && !SPECIAL.contains(**c))
-                    .collect();
+                let word: String = chars.iter().skip(at).take_while(|c| is_in_word(**c)).collect();
                 let used = word.chars().count();
                 (Token::Word(word), used)
             }

@@ -189,7 +189,8 @@ impl Findings<'_> {
             let count = nodes.iter().filter(|node| node.new.field("role") == wanted).count();
             if count != old.iter().filter(|node| node.field("role") == wanted).count() {
                 let sentence = sentence.fill(Language::reader(), &[("count", &count)]);
-                self.add(weight, format!("node[role == {role}] count == {count}"), sentence);
+                let condition = format!("node[role == {role}] count == {count}");
+                self.add_about(Topic::NodeCount, weight, condition, sentence);
             }
         }
     }

@@ -13,12 +13,12 @@ pub(crate) use services::{
     REPLICAS, SAME_ROLE, fills_nodes, has_constraint, running_tasks, runs_image,
 };
 pub(crate) use settings::FORCED;
+pub(crate) use topic::Topic;
 
 use super::names::Names;
 use lesson::checks::comparison::{Comparison, Identity, Pair, Paired};
 use lesson::checks::condition::Kind;
 use terminal::Workbench;
-use topic::Topic;
 
 /// Begins a condition that the swarm needs time to make true.
 pub(crate) const SOON: &str = "within 60s";

@@ -2,7 +2,8 @@
 
 use super::Weight::{self, Detail, Main, Optional};
 use super::{Findings, Pair, SOON, Statement, Topic, only_in};
-use crate::draft::write::{around, constraint_glob, value};
+use crate::draft::write::{around, value};
+use lesson::checks::columns::{NO_NODES, node_list};
 use lesson::checks::condition::Kind;
 use lesson::checks::facts::{Fact, facts};
 use lesson::checks::flags::Setting;
@@ -59,6 +60,7 @@ impl Findings<'_> {
             self.forced(&service);
             self.update(&service, first);
             self.tasks(&service, is_reconfigured);
+            self.placement(&service);
             self.direction(&service);
             self.identity(&service);
         }
@@ -124,7 +126,7 @@ impl Findings<'_> {
             self.add(*weight, condition, say!("draft.service.constraint", subject, rule));
         }
         for Setting { value: rule, .. } in pair.removed().into_iter().filter(is_constraint) {
-            let glob = constraint_glob(rule);
+            let glob = around(rule);
             let condition = format!("service[name == {name}, constraint ~ {glob}] count == 0");
             self.add(*weight, condition, say!("draft.service.no-constraint", subject, rule));
         }
@@ -262,6 +264,30 @@ impl Findings<'_> {
         self.found.push(Statement { topic, ..Statement::new(Main, condition, sentence) });
     }
 
+    /// Where a service runs, if its constraints leave nothing to chance: it has come to run on
+    /// every node that they admit and that takes tasks.
+    fn placement(&mut self, service: &Service<'_>) {
+        let Service { pair, name, subject, .. } = service;
+        let Some(now) = pair.changed("nodes", NO_NODES) else { return };
+        let is_constrained = pair.new.field("constraint").is_some_and(|it| !it.is_empty());
+        let fits = pair.new.field("fits").unwrap_or_default();
+        let mut open = facts(Kind::Node, self.after).unwrap_or_default();
+        open.retain(|node| {
+            fits.split(',').any(|name| name == node.name)
+                && node.field("availability").as_deref() != Some("Drain")
+                && node.field("status").as_deref() != Some("Down")
+        });
+        if !is_constrained || now != node_list(open.iter().map(|node| node.name.as_str())) {
+            return;
+        }
+        let nodes = now.replace(',', ", ");
+        let sentence = match now.as_str() {
+            NO_NODES => say!("draft.service.nowhere", subject),
+            _ => say!("draft.service.nodes", subject, nodes),
+        };
+        self.add(Main, format!("{SOON} service {name} nodes == {nodes}"), sentence);
+    }
+
     /// Scaling, for a text that leaves the number to the student.
     fn direction(&mut self, service: &Service<'_>) {
         let Service { pair, name, subject, .. } = service;
@@ -381,7 +407,7 @@ pub(crate) fn has_constraint(service: &str, rule: &str) -> String {
     let rule = rule.replace(' ', "");
     let same = SAME_ROLE.iter().find(|rules| rules.contains(&rule.as_str()));
     let rules = same.map_or_else(|| vec![rule.as_str()], |rules| rules.to_vec());
-    let globs = rules.into_iter().map(constraint_glob);
+    let globs = rules.into_iter().map(around);
     Vec::from_iter(globs.map(|glob| format!("service {service} constraint ~ {glob}"))).join(" or ")
 }
 

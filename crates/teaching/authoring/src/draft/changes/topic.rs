@@ -15,6 +15,8 @@ pub(crate) enum Topic {
     Reelection(String),
     /// A label of a node.
     Label,
+    /// The number of managers or of workers.
+    NodeCount,
     /// A constraint or a setting of this service.
     Setting(String),
     /// This service had lacked replicas, and has them now.

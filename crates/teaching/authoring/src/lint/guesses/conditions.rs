@@ -5,7 +5,7 @@ use lesson::checks::columns;
 use lesson::checks::condition::Kind;
 use lesson::checks::eval::bare;
 use lesson::format::diagnostic::nearest;
-use lesson::format::grammar::OPENERS;
+use lesson::format::grammar::{OPENERS, is_readable};
 use lesson::format::token::spans;
 use lesson_text::lines::{split_message, strip_comment};
 use locale::say;
@@ -42,7 +42,8 @@ impl<'t> Words<'t> {
         )
     }
 
-    /// The line with each condition as `meant` begins it, unless that changes none.
+    /// The line with each condition as `meant` begins it, unless that changes none or cannot be
+    /// read.
     pub(super) fn mended(&self, meant: &dyn Fn(&[&str]) -> Option<Beginning>) -> Option<String> {
         let mut mended = String::new();
         let mut copied = 0;
@@ -52,7 +53,7 @@ impl<'t> Words<'t> {
             mended += &text;
             copied = self.spans[at + replaced - 1].end;
         }
-        (copied > 0).then_some(mended + self.line.get(copied..)?)
+        Some(mended + self.line.get(copied..)?).filter(|line| copied > 0 && is_readable(line))
     }
 }
 
@@ -62,7 +63,7 @@ pub(super) fn is_sign(word: &str) -> bool {
 
 pub(super) fn look(blocks: &[Block<'_>], machines: &[String], review: &mut Review) {
     for row in rows(blocks, &["check", "feedback", "ask"]) {
-        if let Some(found) = review.finding(row.number, &["E102", "E104"])
+        if let Some(found) = review.finding(row.number, &["E102", "E103", "E104"])
             && let Some(line) = Words::of(row.text).mended(&|condition| meant(condition, machines))
         {
             found.help = replace_by(&line);
@@ -71,6 +72,9 @@ pub(super) fn look(blocks: &[Block<'_>], machines: &[String], review: &mut Revie
 }
 
 fn meant(condition: &[&str], machines: &[String]) -> Option<Beginning> {
+    if let ["service", name, "tasks" | "runs" | "running", "on", ..] = condition {
+        return Some(Beginning { replaced: 4, text: format!("service {name} nodes ==") });
+    }
     let sign = condition.iter().position(|word| is_sign(word))?;
     let subject = &condition[..sign];
     let is_number = condition.get(sign + 1)?.starts_with(|c: char| c.is_ascii_digit() || c == '{');

@@ -125,7 +125,7 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
         let stage = trimmed.strip_prefix("next ");
         let text = stage.unwrap_or(trimmed);
         let indent = count(raw) - count(text);
-        match line(text) {
+        match line(text).map_err(|slip| slip.verified(text, &read_any_line)) {
             Ok(mut parsed) => {
                 parsed.place = lines.place(number, indent);
                 if stage.is_none() {
@@ -160,6 +160,25 @@ pub(crate) fn check_block(lines: &Lines<'_>, found: &mut Findings) -> Check {
         check.id.push('?');
     }
     check
+}
+
+/// Reads one line of a `check` block by itself.
+fn read_any_line(text: &str) -> Result<(), Slip> {
+    let is_setting = ["step ", "done ", "free ", "exact "].iter().any(|it| text.starts_with(it));
+    if is_setting || text == NO_CLUES {
+        return Ok(());
+    }
+    line(text.strip_prefix("next ").unwrap_or(text)).map(drop)
+}
+
+/// Whether a line can be read in a `check` block, or as a `when` line.
+#[must_use]
+pub fn is_readable(text: &str) -> bool {
+    let text = text.trim();
+    match text.strip_prefix("when ").or_else(|| text.strip_prefix("or ")) {
+        Some(rule) => rules::alternatives(split_message(rule).0, true).is_ok(),
+        None => read_any_line(text).is_ok(),
+    }
 }
 
 /// The words of a `free` or `exact` line.

@@ -9,8 +9,8 @@ use crate::checks::condition::{
 };
 use crate::checks::errors;
 use crate::checks::hashed_answer;
-use crate::format::diagnostic::{did_you_mean, nearest};
-use crate::format::token::{Slip, Token, any_variable};
+use crate::format::diagnostic::nearest;
+use crate::format::token::{Fix, Slip, Token, any_variable};
 use locale::{Text, say, text};
 use rehearsal::Code;
 
@@ -74,7 +74,11 @@ impl<'a> Reader<'a> {
             (_, Some(word)) if word == "then" || MODES.contains(&word) => {
                 say!("finding.check.trailing.mode", word)
             }
-            (_, Some(word)) if nearest(word, FOLLOWERS).is_some() => did_you_mean(word, FOLLOWERS),
+            (_, Some(word)) => {
+                let fix = Fix::meant(nearest(word, FOLLOWERS), say!("finding.check.trailing.help"));
+                let message = say!("finding.check.trailing");
+                return Err(Slip { column: self.column(), code: "E103", message, fix });
+            }
             (Some(Token::Text(_)), _) => say!("finding.check.trailing.label"),
             (Some(Token::Cmp(Cmp::Eq | Cmp::Ne)), _) => say!("finding.check.trailing.value"),
             (Some(_), _) => {

@@ -105,8 +105,13 @@ pub(crate) fn outcomes(
     all.unwrap_or_default().into_iter().map(rule).collect()
 }
 
+pub(super) fn alternatives(text: &str, feedback: bool) -> Result<Vec<Vec<Condition>>, Slip> {
+    let read = |text: &str| read_alternatives(text, feedback);
+    read(text).map_err(|slip| slip.verified(text, &|text| read(text).map(drop)))
+}
+
 /// `claim {and claim} {or claim {and claim}}`
-fn alternatives(text: &str, feedback: bool) -> Result<Vec<Vec<Condition>>, Slip> {
+fn read_alternatives(text: &str, feedback: bool) -> Result<Vec<Vec<Condition>>, Slip> {
     let tokens = tokens(strip_comment(text))?;
     let mut reader = Reader::new(&tokens, count(text));
     let mut all = Vec::new();

@@ -2,9 +2,9 @@
 
 use super::{OPENERS, Reader};
 use crate::checks::columns;
-use crate::checks::condition::{Cmp, Condition, Kind, Object, Select, Sight, Value};
+use crate::checks::condition::{Cmp, Condition, Kind, Object, Reference, Select, Sight, Value};
 use crate::checks::shown::can_be_shown;
-use crate::format::diagnostic::{did_you_mean, meant_or_all, nearest};
+use crate::format::diagnostic::nearest;
 use crate::format::token::{Fix, Slip, Token};
 use locale::{say, text};
 
@@ -20,8 +20,7 @@ impl Reader<'_> {
                 _ if word == "step" || word == "done" => {
                     Fix::Advice(say!("finding.check.unknown-word.no-text", word))
                 }
-                Some(meant) => Fix::Meant(meant),
-                None => Fix::Advice(meant_or_all(word, &kinds)),
+                meant => Fix::meant(meant, say!("finding.known-words", words = kinds.join(", "))),
             };
             let message = say!("finding.check.unknown-word", word);
             return Err(Slip { column: self.column(), code: "E102", message, fix });
@@ -63,7 +62,7 @@ impl Reader<'_> {
     }
 
     fn field(&mut self, kind: Kind) -> Result<String, Slip> {
-        let columns = || columns::names(kind).collect::<Vec<_>>().join(", ");
+        let columns = || columns::listed(kind).join(", ");
         let Some(field) = self.peek_word() else {
             let help =
                 say!("finding.check.expected-column.help", kind = kind.word(), columns = columns());
@@ -75,36 +74,9 @@ impl Reader<'_> {
             return self.slip(say!("finding.check.no-inspect"), help);
         }
         if !path && !columns::has(kind, field) {
-            let help = match did_you_mean(field, columns::names(kind).chain(["exists", "count"])) {
-                _ if ["not", "não", "nao", "absent", "removed"].contains(&field) => {
-                    say!("finding.check.negation.help")
-                }
-                _ if ["exists", "count"].contains(&field) => {
-                    say!("finding.check.unknown-column.every", word = field)
-                }
-                _ if field.contains('.') => say!("finding.check.unknown-column.path"),
-                none if none.is_empty() => {
-                    let has =
-                        |row: &&(&str, Kind)| columns::names(row.1).any(|column| column == field);
-                    match Kind::ALL.iter().find(has) {
-                        Some((owner, _)) => say!(
-                            "finding.check.unknown-column.of-another",
-                            column = field,
-                            kind = owner,
-                            columns = columns()
-                        ),
-                        None => say!("finding.check.unknown-column.help", columns = columns()),
-                    }
-                }
-                meant => meant,
-            };
             let message = say!("finding.check.unknown-column", kind = kind.word(), column = field);
-            return Err(Slip {
-                column: self.column(),
-                code: "E104",
-                message,
-                fix: Fix::Advice(help),
-            });
+            let fix = column_fix(kind, field, columns());
+            return Err(Slip { column: self.column(), code: "E104", message, fix });
         }
         self.at += 1;
         Ok(field.to_owned())
@@ -160,6 +132,50 @@ impl Reader<'_> {
         if !every && !feedback && self.take_word("changed") {
             return Ok(Condition::Changed(object, field));
         }
-        Ok(Condition::Field { every, object, field, cmp: self.cmp()?, value: self.value()? })
+        let cmp = self.cmp()?;
+        let is_list = object.kind == Kind::Service && columns::NODE_LISTS.contains(&field.as_str());
+        let value = if is_list { self.node_list()? } else { self.value()? };
+        Ok(Condition::Field { every, object, field, cmp, value })
     }
+
+    /// `VALUE {, VALUE}`, in the order in which a column lists nodes.
+    fn node_list(&mut self) -> Result<Value, Slip> {
+        let mut values = vec![self.value()?];
+        while self.peek() == Some(&Token::Comma) {
+            self.at += 1;
+            values.push(self.value()?);
+        }
+        if values.len() == 1 {
+            return Ok(values.remove(0));
+        }
+        let names = Vec::from_iter(values.into_iter().map(|value| match value {
+            Value::Word(name) | Value::Text(name) => name,
+            Value::Ref(Reference { var, field: Some(field), .. }) => format!("{{{var}.{field}}}"),
+            Value::Ref(Reference { var, .. }) => format!("{{{var}}}"),
+        }));
+        Ok(Value::Text(columns::node_list(names.iter().map(String::as_str))))
+    }
+}
+
+/// The advice for a word that is no column of a kind. `columns` lists those that are.
+fn column_fix(kind: Kind, field: &str, columns: String) -> Fix {
+    if ["not", "não", "nao", "absent", "removed"].contains(&field) {
+        return Fix::Advice(say!("finding.check.negation.help"));
+    }
+    if ["exists", "count"].contains(&field) {
+        return Fix::Advice(say!("finding.check.unknown-column.every", word = field));
+    }
+    if let Some((stem, rest)) = field.split_once('.') {
+        let prefixes = columns::prefixes(kind).map(|prefix| prefix.trim_end_matches('.'));
+        let meant = nearest(stem, prefixes).map(|prefix| format!("{prefix}.{rest}"));
+        return Fix::meant(meant, say!("finding.check.unknown-column.path"));
+    }
+    let has = |row: &&(&str, Kind)| columns::names(row.1).any(|column| column == field);
+    let otherwise = match Kind::ALL.iter().find(has) {
+        Some((kind, _)) => {
+            say!("finding.check.unknown-column.of-another", column = field, kind, columns)
+        }
+        None => say!("finding.check.unknown-column.help", columns),
+    };
+    Fix::meant(nearest(field, columns::names(kind).chain(["exists", "count"])), otherwise)
 }
