@@ -227,7 +227,8 @@ fn lessons_are_read_as_they_were_meant() {
 fn with_offered_checks(text: &str, found: &[lesson::Diagnostic]) -> String {
     let offer = regex::Regex::new("(a linha|a condição por) «(.*?)»").unwrap();
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    for finding in found {
+    // Only the author knows which line of an earlier step must stay true.
+    for finding in found.iter().filter(|finding| !finding.help.contains("free undo")) {
         let (_, [how, offered]) = offer.captures(&finding.help).unwrap().extract();
         let at = finding.place.line as usize - 1;
         if how == "a linha" {

@@ -1,7 +1,7 @@
 //! Validates a lesson by playing it. Each step must be unmet at its start. Each solution must pass,
 //! also with harmless commands added, but not without its last changes. Each wrong attempt must
 //! fail and get feedback. Each transcript must match the lab's output, and each check line must be
-//! needed. Cheats, changed values, detours and early starts are tried too.
+//! needed. Cheats, undone steps, changed values, detours and early starts are tried too.
 
 mod cause;
 mod disturbances;
@@ -25,6 +25,7 @@ use lesson::script::transcript::{Action, Entry, Transcript};
 use lesson::work::UserInput;
 use lesson::{Lesson, MessageFrom, Playthrough, Position, Step};
 use locale::{Text, say, text};
+use mutations::undoing::Change;
 use needed::Needed;
 use run::Solved;
 use seeds::SeedOdds;
@@ -95,6 +96,8 @@ struct Beginning {
     player: Player,
     /// The step before it, if a hasty student can go on while that one is open.
     unsettled: Option<Unsettled>,
+    /// What the earlier steps have set.
+    changes: Vec<Change>,
 }
 
 /// Proves a lesson step by step, so that a page can do other things in between.
@@ -146,7 +149,8 @@ impl Validator {
         let start = Playthrough::trial(workbench, Player::new(Rc::clone(&self.lesson)));
         free_points(start.clone(), &mut found);
         let (workbench, player) = start.into_parts();
-        self.at = (!found.has_errors()).then_some(Beginning { workbench, player, unsettled: None });
+        let beginning = Beginning { workbench, player, unsettled: None, changes: Vec::new() };
+        self.at = (!found.has_errors()).then_some(beginning);
         self.index = 0;
         self.add(&found);
     }
@@ -243,12 +247,12 @@ fn validate_step(
     extent: Extent,
     found: &mut Findings,
 ) -> Option<Beginning> {
-    let Beginning { workbench, player, unsettled } = beginning;
+    let Beginning { workbench, player, unsettled, mut changes } = beginning;
     if player.current() > index {
         let place = step.check.lines.first().map_or(step.place, |line| line.place);
         let message = say!("proof.met-at-start", step = step.check.id);
         found.error(place, "P201", message, say!("proof.met-at-start.help"));
-        return Some(Beginning { workbench, player, unsettled: None });
+        return Some(Beginning { workbench, player, unsettled: None, changes });
     }
     for (k, line) in step.check.lines.iter().enumerate() {
         if line.mode.keep && player.line(k, &workbench).0 == State::Broken {
@@ -267,14 +271,16 @@ fn validate_step(
     }
     let has_tricks = matches!(extent, Extent::Whole | Extent::OnlyTricks);
     if has_tricks && !found.has_errors() {
-        mutations::Ground {
+        let ground = mutations::Ground {
             step,
             workbench: &workbench,
             player: &player,
             solved: &solved,
             others: &others,
-        }
-        .try_tricks(found);
+        };
+        ground.try_tricks(found);
+        ground.undo_earlier(&changes, found);
+        changes.extend(ground.changes());
         if let Some(earlier) = unsettled {
             earlier.hurry_into(step, &solved, found);
         }
@@ -283,7 +289,7 @@ fn validate_step(
     let mut run = solved.run;
     // each way of each later step is played from a copy
     run.player.forget_messages();
-    Some(Beginning { workbench: run.workbench, player: run.player, unsettled })
+    Some(Beginning { workbench: run.workbench, player: run.player, unsettled, changes })
 }
 
 /// Holds a step's checks and its text against its wrong ways and variations of its solution.

@@ -11,6 +11,7 @@ mod line;
 mod named;
 mod spellings;
 mod stopper;
+pub(super) mod undoing;
 mod values;
 pub(super) mod variants;
 

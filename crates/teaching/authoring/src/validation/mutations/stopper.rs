@@ -1,7 +1,7 @@
 //! Writes a check line that holds after a solution, and not after a variant of it.
 
 use super::line::{has_value, values};
-use crate::draft::write::{around, constraint_glob, selector, value};
+use crate::draft::write::{around, selector, value};
 use lesson::checks::condition::Kind;
 use lesson::checks::facts::{Fact, facts};
 use serde_json::Value;
@@ -152,7 +152,7 @@ impl Ends<'_> {
             ("ports", Some(port)) => {
                 format!("~ {}", around(port.trim_start_matches(['*', '0', '.'])))
             }
-            ("constraint", Some(one)) => format!("~ {}", constraint_glob(one)),
+            ("constraint", Some(one)) => format!("~ {}", around(one)),
             ("env" | "secret" | "config" | "network" | "networks" | "mount", Some(member)) => {
                 format!("== {}", value(member))
             }
