@@ -2,13 +2,13 @@
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on should stop")]
 
 use crate::common;
-use authoring::skeleton;
 use grading::{Class, OwnFile, Task};
 use lesson::work::{Head, Student, TimedInput, UserInput, Work};
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
 use terminal::WorkbenchInput;
+use test_support::one_step_lesson;
 
 const CREATE: &str = "docker service create --name site --replicas 3 nginx";
 
@@ -59,7 +59,7 @@ fn utf16(text: &str) -> Vec<u8> {
 
 #[test]
 fn a_class_is_counted_in_the_teachers_text() {
-    let text = skeleton("aula", "Três");
+    let text = one_step_lesson("aula", "Três");
     let easy = text
         .replace("service site image ~ \"nginx*\"", "swarm exists")
         .replace("service site mode == replicated", "swarm exists")
@@ -67,7 +67,7 @@ fn a_class_is_counted_in_the_teachers_text() {
     let ana = work("aula-1f.md", &text, &[CREATE]).signed(Student::new("Ana", "07"), 1).to_text();
     let idle = work("aula.md", &text, &["ls", "pwd", "ls"]).to_text();
     let beto = work("x.md", &easy, &["docker ps"]).signed("Beto", 1).to_text();
-    let second = skeleton("b", "Outra");
+    let second = one_step_lesson("b", "Outra");
     let other = work("b.md", &second, &[CREATE]).signed(Student::new("Ana", "07"), 1).to_text();
     let files = [
         ("lessons/aula.md", utf16(&text)),
@@ -102,7 +102,7 @@ fn a_class_is_counted_in_the_teachers_text() {
 
 #[test]
 fn every_folder_of_moodles_archive_gets_a_row() {
-    let text = skeleton("aula", "Três");
+    let text = one_step_lesson("aula", "Três");
     let of = |name: &str| work("aula.md", &text, &[CREATE]).signed(name, 1).to_text();
     let handed = [
         ("Ana", "a.txt", of("Ana")),
@@ -162,7 +162,8 @@ fn a_student_keeps_the_accents_of_a_name_in_explorers_zip() {
 
 #[test]
 fn a_folder_tells_a_picture_from_a_work_by_its_bytes() {
-    let work = work("aula.md", &skeleton("aula", "Três"), &["ls"]).signed("Ana", 0).to_text();
+    let work =
+        work("aula.md", &one_step_lesson("aula", "Três"), &["ls"]).signed("Ana", 0).to_text();
     let files = [
         ("Ana_1_assignsubmission_file/a.jpg", utf16(&work)),
         ("Bia_2_assignsubmission_file/a.jpg", (0..=u8::MAX).cycle().take(100_000).collect()),
@@ -175,7 +176,7 @@ fn a_folder_tells_a_picture_from_a_work_by_its_bytes() {
 
 #[test]
 fn a_teacher_chooses_the_decimal_sign() {
-    let text = skeleton("aula", "Três");
+    let text = one_step_lesson("aula", "Três");
     let work = work("aula.md", &text, &[CREATE]).signed("Ana", 1).to_text();
     let files = [("lessons/aula.md", text.into()), ("a.json", work.into())];
     let sheet =
@@ -223,7 +224,7 @@ fn a_work_that_names_a_missing_edition_says_so() {
 
 #[test]
 fn a_certificate_names_the_lessons_that_the_file_proves() {
-    let text = skeleton("aula", "Três");
+    let text = one_step_lesson("aula", "Três");
     let of = |name: &str, line: &str| {
         let work = work("aula.md", &text, &[line]).signed(name, 1).to_text();
         grade(
@@ -266,7 +267,7 @@ fn a_certificate_of_an_earlier_release_verifies_with_its_file() {
 
 #[test]
 fn a_sheet_is_written_to_a_file_with_its_own_bytes() {
-    let text = skeleton("aula", "Três");
+    let text = one_step_lesson("aula", "Três");
     let work = work("aula.md", &text, &[CREATE]).signed("João", 1).to_text();
     let files = [("lessons/aula.md", text.into()), ("a.json", work.into())];
     let (_, printed) = grade("output", &files, &["--csv"]);
@@ -278,10 +279,10 @@ fn a_sheet_is_written_to_a_file_with_its_own_bytes() {
 
 #[test]
 fn an_endless_work_is_given_up() {
-    let mut work = work("x.md", &skeleton("x", "X"), &["while true; do :; done"]);
+    let mut work = work("x.md", &one_step_lesson("x", "X"), &["while true; do :; done"]);
     work.now = 600 * api::SECOND_US;
     let mut class = Class::default();
-    class.set_own_files(vec![OwnFile::new("x.md", &skeleton("x", "X"))]);
+    class.set_own_files(vec![OwnFile::new("x.md", &one_step_lesson("x", "X"))]);
     class.add("a.json", Ok(work.to_text().as_bytes()));
     // The loop has a thousand events in each simulated second.
     assert!((0..10_000).any(|_| !class.step(&|_| None)));
@@ -292,9 +293,12 @@ fn an_endless_work_is_given_up() {
 fn the_pages_steps_give_the_grade_that_many_cores_give() {
     let class = || {
         let mut class = Class::default();
-        class.add("a.json", Ok(work("x.md", &skeleton("x", "X"), &[CREATE]).to_text().as_bytes()));
+        class.add(
+            "a.json",
+            Ok(work("x.md", &one_step_lesson("x", "X"), &[CREATE]).to_text().as_bytes()),
+        );
         class.add("b.json", Ok(b"{"));
-        class.set_own_files(vec![OwnFile::new("x.md", &skeleton("x", "X"))]);
+        class.set_own_files(vec![OwnFile::new("x.md", &one_step_lesson("x", "X"))]);
         class
     };
     let report = class().report(&|_| None);

@@ -151,7 +151,7 @@ fn each_language_has_the_same_course_and_all_its_terms() {
 fn a_mended_check_holds_in_a_translation_and_a_changed_sentence_is_named() {
     let folder = folder("stale");
     let original = folder.join("aula.md");
-    let text = authoring::skeleton("aula", "Três");
+    let text = test_support::one_step_lesson("aula", "Três");
     fs::write(&original, &text).unwrap();
     assert_eq!(enxame(&folder, "translate aula.md --to es --print"), "");
     enxame(&folder, "translate aula.md --to es");

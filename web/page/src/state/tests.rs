@@ -65,7 +65,7 @@ fn a_solution_opens_and_closes() {
 #[test]
 fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
     let write = |write| Action::Teach(teaching::Action::Write(write));
-    let (mut state, text) = (State::default(), authoring::skeleton("redes", "Redes"));
+    let (mut state, text) = (State::default(), test_support::one_step_lesson("redes", "Redes"));
     state.terminal.open = "node2".into();
     reduce(&mut state, write(Write::Text("minha-licao.md".into(), text.clone().into())));
     let saved = reduce(&mut state, write(Write::Download));
@@ -76,7 +76,7 @@ fn a_draft_is_saved_under_its_id_and_tried_at_its_own_machine() {
 
 #[test]
 fn the_editor_does_not_open_a_student_edition() {
-    let text = for_students(&with_homework(&authoring::skeleton("redes", "Redes"), true));
+    let text = for_students(&with_homework(&test_support::one_step_lesson("redes", "Redes"), true));
     let open = Action::Teach(teaching::Action::Write(Write::Text("a.md".into(), text.into())));
     let (state, effects) = after(State::default(), open);
     assert!(state.teaching.draft.is_none() && effects.is_empty());

@@ -49,7 +49,7 @@ fn a_recording_that_makes_way_for_a_file_is_kept_and_comes_back_after_a_reload()
     let mut page = Page::of(&free_lab());
     page.record(Asked::Start);
     page.record(Asked::Change(Change::Edit(Edit::Write(Field::Title, "Só minha".into()))));
-    let text = authoring::skeleton("outra", "Outra");
+    let text = test_support::one_step_lesson("outra", "Outra");
     let both = page.record(Asked::File { name: "outra.md".into(), text }).unwrap();
     assert!(both.lines().map(|line| line.contains("Só minha")).eq([false, true]));
     let mut reloaded = Page::of(&free_lab());

@@ -253,7 +253,13 @@ mod tests {
         let text = skeleton("Minha Lição!", "Três réplicas");
         let lesson = Lesson::parse("x.md", &text).unwrap();
         assert_eq!((lesson.id.as_str(), lesson.title.as_str()), ("minha-licao", "Três réplicas"));
-        let found = validation::validate("x.md", &lesson);
-        assert!(found.is_empty(), "{found:?}");
+        for language in test_support::sweep::sample(1, Language::ALL) {
+            let (lesson, mut found) =
+                crate::lint::review("x.md", skeleton_in(*language), &|_| true);
+            found.retain(|finding| finding.place.line != 2);
+            found.extend(validation::validate("x.md", &lesson));
+            assert!(found.is_empty(), "{found:?}");
+            assert!(!lesson.setup.entries.is_empty() && !lesson.steps[1].asks.is_empty());
+        }
     }
 }

@@ -36,6 +36,7 @@ struct Cast<'a> {
     /// The last machine, which is a worker if the swarm has any.
     last: &'a str,
     machines: usize,
+    workers: usize,
 }
 
 /// What a recipe adds to a lesson.
@@ -111,7 +112,12 @@ impl Recipe {
             return Err(say!("draft.recipe.cluster", cluster));
         }
         let manager = &cluster.machines[managers - 1];
-        Ok(Cast { manager, last: &cluster.machines[machines - 1], machines })
+        Ok(Cast {
+            manager,
+            last: &cluster.machines[machines - 1],
+            machines,
+            workers: machines - managers,
+        })
     }
 
     fn parts(self, cast: &Cast<'_>, lesson: &Lesson) -> Parts {
@@ -197,6 +203,14 @@ impl Parts {
     fn service(&mut self, cast: &Cast<'_>) {
         self.step.text = say!("draft.recipe.service");
         self.check_image("web", "nginx");
+        // A global service would have three tasks too.
+        if [cast.machines, cast.workers].contains(&3) {
+            let (subject, mode) = (the_service("web"), "replicated");
+            self.check(
+                "service web mode == replicated",
+                &say!("draft.service.mode", subject, mode),
+            );
+        }
         self.check_replicas("web", 3);
         self.step.hints.push(say!("draft.recipe.service.hint"));
         self.solve(cast.manager, "docker service create --name web --replicas 3 nginx");

@@ -199,7 +199,7 @@ fn errors(text: &str) -> Vec<(&'static str, String)> {
 
 #[test]
 fn a_key_that_was_meant_to_hide_the_solutions_is_an_error_that_still_opens() {
-    let text = authoring::skeleton("a", "A");
+    let text = test_support::one_step_lesson("a", "A");
     for (line, meant) in [
         ("homework: yes", "exam: homework"),
         ("Dever de casa: sim", "exam: homework"),
