@@ -3,7 +3,7 @@
 use super::Maker;
 use super::attempt::Attempt;
 use super::prose::{Group, Target};
-use crate::draft::changes::{self, SOON, Weight};
+use crate::draft::changes::{self, SOON, Statement, Topic, Weight};
 use crate::draft::ran;
 use crate::draft::sandbox::{INTERRUPTED, Stage};
 use crate::draft::write::{around, labelled, quoted};
@@ -45,7 +45,12 @@ impl Maker {
                 || is_setting && has_typed_settings
                 || change.condition.ends_with(ROLLED_BACK)
         });
-        found.into_iter().map(|change| change.condition).collect()
+        // The page rarely says how many machines join, and a student may add the others too.
+        let at_least = |change: Statement| match change.topic {
+            Some(Topic::NodeCount) => change.condition.replace(" count == ", " count >= "),
+            _ => change.condition,
+        };
+        found.into_iter().map(at_least).collect()
     }
 
     /// The lines that pass once the attempt's command has ended as it did here.

@@ -10,6 +10,7 @@ use crate::draft::write::fence;
 use crate::import::page_files::Copied;
 use crate::page_commands::Quoted;
 use crate::page_commands::words::{self, docker};
+use lesson::format::markdown::{Block, Inline, plain, write};
 use lesson::format::transcript::matches;
 use locale::say;
 
@@ -24,6 +25,7 @@ impl Maker {
         }
         for (number, (line, quoted)) in (1..).zip(commands) {
             cues.fails = number == commands.len() && (last_fails || self.is_corrected(quoted));
+            self.add_comments(&quoted.comments);
             self.command(*line, quoted, &cues);
         }
         if matches!(cues.target, Some(Target::Each(_))) {
@@ -31,6 +33,16 @@ impl Maker {
         }
         self.step(false);
         self.context.clear();
+    }
+
+    /// A comment may be all that explains its command, so it becomes a paragraph.
+    fn add_comments(&mut self, comments: &str) {
+        if !comments.is_empty() {
+            let paragraph =
+                Block::Paragraph(vec![Inline::Text(comments.trim().replace('\n', " "))]);
+            let text = self.names.prose(&write::text(&[paragraph], plain));
+            self.add(&text);
+        }
     }
 
     /// Whether the page repeats a `swarm init` with the address that it lacked.
@@ -117,7 +129,11 @@ impl Maker {
         }
         let usual = self.usual_machines(quoted);
         if !fails || !quoted.shows.trim().is_empty() {
-            return self.best(quoted, &Vec::from_iter(told.into_iter().chain(&usual).cloned()));
+            let hosts = self.hosts_in_output(quoted);
+            return self.best(
+                quoted,
+                &Vec::from_iter(told.into_iter().chain(&usual).chain(&hosts).cloned()),
+            );
         }
         let command = brief(&quoted.run);
         let machine = told.or(self.machines.first()).cloned().unwrap_or_default();
@@ -220,8 +236,9 @@ impl Maker {
         self.report_files(line, &best.copied);
         ran.retain(|_| words::program(&quoted.run) != "export");
         let (start, _) = std::mem::replace(&mut self.stage, best.stage).playthrough.into_parts();
+        let (solution, outputs) = Default::default();
         let open =
-            self.open.get_or_insert(Open { line, start, solution: Vec::new(), ran: Vec::new() });
+            self.open.get_or_insert(Open { line, start, solution, ran: Vec::new(), outputs });
         best.copied.files.iter().for_each(|file| open.start.input(put(file)));
         self.draft.files.extend(best.copied.files);
         open.ran.retain(|other| !ran.contains(other));
@@ -240,6 +257,12 @@ impl Maker {
             if words::is_id(&theirs) || words::is_drawn(&theirs) && words::is_drawn(&ours) {
                 self.names.alias(&theirs, &ours);
             }
+        }
+        // The prose may refer to an excerpt, which the lab's whole output does not replace.
+        let has_own_output = !quoted.shows.trim().is_empty() && !quoted.is_output_in_prose;
+        if has_own_output && !begin_alike(&quoted.shows, screen) {
+            let lead = say!(self.language => "import.page-output");
+            open.outputs += &format!("\n{lead}\n\n{}", fence("text", quoted.shows.trim_end()));
         }
         open.solution.extend(best.entries);
         let Some(entry) = open.solution.last_mut() else { return };

@@ -103,7 +103,8 @@ fn begin(
     cluster: Option<&Cluster>,
     release: Option<Release>,
 ) -> Maker {
-    let (title, items) = script::items(&page::read(text));
+    let front_title = lesson_text::header::find(text, "title").map(|(_, title)| title);
+    let (title, items) = script::items(&page::read(text), front_title);
     let language = prose::language(&script::prose(items.iter())).unwrap_or_else(Language::reader);
     let mut guesses = vec![format!("lang: {}", language.tag())];
     let cluster = cluster.and_then(write::cluster).unwrap_or_else(|| {
@@ -199,8 +200,8 @@ struct Maker {
     /// Prose since the last command: it may say where the next one is typed.
     context: String,
     left: Findings,
-    /// For each step its line in the page, and check lines that only ask for its commands.
-    origins: Vec<(u32, Vec<String>)>,
+    /// One for each step.
+    origins: Vec<Origin>,
     translator: Translator,
     open: Option<Open>,
     /// The `docker exec` of the container whose shell the page has opened.
@@ -229,6 +230,16 @@ struct Maker {
     lacks_quorum: bool,
 }
 
+/// Where a step comes from.
+struct Origin {
+    /// Its line in the page.
+    line: u32,
+    /// Check lines that only ask for its commands.
+    typed: Vec<String>,
+    /// Whether those commands change the lab.
+    changes: bool,
+}
+
 /// The commands of a step that is being made.
 struct Open {
     line: u32,
@@ -236,6 +247,8 @@ struct Open {
     solution: Vec<Entry>,
     /// A check line for each command.
     ran: Vec<String>,
+    /// Markdown with those outputs of the page that the lab does not print.
+    outputs: String,
 }
 
 impl Maker {
@@ -362,7 +375,7 @@ impl Maker {
     /// Ends the open step. One that only sets variables has nothing to check, and stays open.
     fn step(&mut self, changes: bool) {
         let open = self.open.take_if(|open| !open.ran.is_empty());
-        let Some(Open { line, start, solution, ran }) = open else { return };
+        let Some(Open { line, start, solution, ran, outputs }) = open else { return };
         let mut lines = if changes { self.change_lines(line, &start) } else { Vec::new() };
         if lines.is_empty() {
             lines.clone_from(&ran);
@@ -397,7 +410,7 @@ impl Maker {
             n => format!("{}-{}", write::id(&name), n + 1),
         };
         let heading = self.heading.take().unwrap_or_else(|| format!("`{name}`"));
-        let text = format!("{text}{console}");
+        let text = format!("{text}{console}{outputs}");
         let language = Some(self.language);
         self.draft.steps.push(Step {
             heading,
@@ -408,7 +421,7 @@ impl Maker {
             language,
             ..Step::default()
         });
-        self.origins.push((line, [lets, ran].concat()));
+        self.origins.push(Origin { line, typed: [lets, ran].concat(), changes });
     }
 
     /// The lesson, without the steps that its validation refuses.
@@ -437,6 +450,7 @@ impl Maker {
             self.fix(at, first);
             rounds -= 1;
         }
+        self.report_weak_checks();
         let steps = self.draft.steps.len();
         if steps > 0 {
             let message = say!("import.header", lines = self.guesses.join("; "));
@@ -456,11 +470,24 @@ impl Maker {
         Imported { text: self.draft.text(), left, steps }
     }
 
+    /// Lists the steps that change the lab, but pass with any command of the right name.
+    fn report_weak_checks(&mut self) {
+        for (step, origin) in self.draft.steps.iter().zip(&self.origins) {
+            let asks_for_command =
+                |line: &String| line.starts_with("ran ") || line.starts_with("let ");
+            if origin.changes && step.checks.iter().all(asks_for_command) {
+                let (message, help) =
+                    (say!("import.only-ran", step = step.id), say!("import.only-ran.help"));
+                self.left.warn(Position::of(origin.line), "I311", message, help);
+            }
+        }
+    }
+
     /// First a step asks only that its command was typed; then it is no step any more.
     fn fix(&mut self, at: usize, why: &Diagnostic) {
         // the step before passed while its command still ran, so that command counted for this one
         if let Some(before) = at.checked_sub(1).filter(|_| why.code == "P201")
-            && let Some(ran) = self.origins.get(before).and_then(|(_, typed)| typed.last())
+            && let Some(ran) = self.origins.get(before).and_then(|origin| origin.typed.last())
             && let Some(step) = self.draft.steps.get_mut(before).filter(|s| !s.checks.contains(ran))
         {
             step.checks.push(ran.clone());
@@ -472,12 +499,14 @@ impl Maker {
             step.solution.iter_mut().for_each(|entry| entry.expected.clear());
             return;
         }
-        if let Some((_, typed)) = self.origins.get(at).filter(|(_, typed)| *typed != step.checks) {
+        if let Some(Origin { typed, .. }) =
+            self.origins.get(at).filter(|it| it.typed != step.checks)
+        {
             step.checks.clone_from(typed);
             return;
         }
         let step = self.draft.steps.remove(at);
-        let line = if at < self.origins.len() { self.origins.remove(at).0 } else { 0 };
+        let line = if at < self.origins.len() { self.origins.remove(at).line } else { 0 };
         let text = step.text.replace("```console\n", "```text\n");
         let message = say!("import.unproven-step", why = why.message);
         let block = self.unresolved_block(line, typed_lines(&step.solution), &message);

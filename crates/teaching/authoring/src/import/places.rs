@@ -79,6 +79,18 @@ impl Maker {
         machines
     }
 
+    /// `network inspect` lists only the containers of its own machine. If the page shows some, these
+    /// are the machines that have any.
+    pub(super) fn hosts_in_output(&self, quoted: &Quoted) -> Vec<String> {
+        if docker(&quoted.run) != Some(("network", "inspect"))
+            || !quoted.shows.contains("Containers")
+        {
+            return Vec::new();
+        }
+        let machines = self.stage.workbench().view().machines.iter();
+        machines.filter(|it| !it.containers.is_empty()).map(|it| it.name.clone()).collect()
+    }
+
     pub(super) fn machines_of(&mut self, target: Option<&Target>, joins: bool) -> Vec<String> {
         match target {
             None => Vec::new(),
@@ -86,13 +98,13 @@ impl Maker {
                 let workbench = self.stage.workbench();
                 hosts.iter().filter_map(|host| self.translator.host(host, workbench)).collect()
             }
-            // Nothing tells how many of the free machines are to be managers.
-            Some(Target::Each(group)) if !joins || *group != Group::Managers => {
-                self.members(*group, joins)
+            // The free machines may be meant as workers too, so only enough for an odd number join.
+            Some(Target::Each(Group::Managers)) if joins => {
+                let count = 1 + self.members(Group::Managers, false).len() % 2;
+                self.members(Group::Managers, true).into_iter().take(count).collect()
             }
-            Some(Target::One(group) | Target::Each(group)) => {
-                self.members(*group, joins).into_iter().take(1).collect()
-            }
+            Some(Target::Each(group)) => self.members(*group, joins),
+            Some(Target::One(group)) => self.members(*group, joins).into_iter().take(1).collect(),
         }
     }
 

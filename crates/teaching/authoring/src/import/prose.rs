@@ -19,7 +19,8 @@ const FILLERS: &str = "o|a|os|as|um|uma|seu|sua|de|do|da|dos|das|the|an|one|of|y
 const MACHINES: &str = "no|node|nodo|maquina|machine|instancia|instance|servidor|server|host|vm";
 const MANAGERS: &str = "gerente|manager|gestor|master|lider|leader";
 const WORKERS: &str = "trabalhador|trabalhadora|worker|trabajador";
-const OTHERS: &str = "outro|outra|other|another|otro|otra|demai|dema|remaining";
+const OTHERS: &str =
+    "outro|outra|other|another|otro|otra|demai|dema|remaining|additional|adicional";
 const EVERY: &str = "todo|toda|cada|all|each|every|both";
 
 const FAILURES: &str = "erro|error|falha|falhar|falhou|fail|fails|failed|falla|fallar|fallara|\
@@ -115,7 +116,14 @@ impl Surroundings<'_> {
     }
 
     fn target(&self, before: &[Sentence]) -> Option<Target> {
-        for (distance, sentence) in before.iter().rev().enumerate() {
+        // "For example:" only leads from the instruction to its block.
+        let is_lead = |it: &&Sentence| {
+            it.introduces
+                && it.words.len() <= 2
+                && self.title(it).is_none()
+                && self.place(it).is_none()
+        };
+        for (distance, sentence) in before.iter().rev().skip_while(is_lead).enumerate() {
             let place = self.place(sentence).filter(|_| distance < NEARBY);
             match self.title(sentence).or(place) {
                 // Further up, "on every node" describes the swarm and asks for nothing.

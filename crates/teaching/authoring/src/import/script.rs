@@ -73,9 +73,11 @@ const TERMINAL: &[&str] = &[
     "docker",
 ];
 
-/// The items of a page, and its title.
-pub(super) fn items(pieces: &[Piece]) -> (String, Vec<Item>) {
-    let mut reader = Reader::default();
+/// The items of a page, and its title. A heading at the very top goes before the front matter's.
+pub(super) fn items(pieces: &[Piece], front_title: Option<String>) -> (String, Vec<Item>) {
+    let has_heading = matches!(pieces.first(), Some(Piece { what: What::Heading(1, _), .. }));
+    let title = front_title.filter(|_| !has_heading).unwrap_or_default();
+    let mut reader = Reader { title, ..Reader::default() };
     reader.all(pieces);
     (reader.title, reader.items)
 }
@@ -199,6 +201,7 @@ impl Reader {
                 if follows {
                     return;
                 }
+                last.is_output_in_prose = true;
                 let beside = matches!(self.items.last(), Some(Item::Commands(_)));
                 let item = if beside { Item::Aside } else { Item::Prose };
                 self.items.push(item(line, crate::draft::write::fence("text", text)));
@@ -251,7 +254,7 @@ fn commands_of_note(body: &[Piece]) -> Vec<String> {
         Item::Commands(commands) => commands.into_iter().map(|(_, quoted)| quoted.run).collect(),
         Item::Prose(..) | Item::Aside(..) | Item::Heading(_) | Item::Shown { .. } => Vec::new(),
     };
-    items(body).1.into_iter().flat_map(of_item).collect()
+    items(body, None).1.into_iter().flat_map(of_item).collect()
 }
 
 /// A folded note is one here too; an open one is a quotation.
@@ -290,7 +293,7 @@ mod tests {
                     === \"Execute\"\n\
                     \n    ```bash\n    # nada\n    $ echo a \\\n    b\n    ls\n    ```\n\n\
                     === \"Saída\"\n\n    ```\n    f\n    ```\n";
-        let (title, items) = items(&page::read(page));
+        let (title, items) = items(&page::read(page), None);
         assert_eq!(title, "T");
         let commands: Vec<(Vec<String>, Option<String>)> = items
             .into_iter()

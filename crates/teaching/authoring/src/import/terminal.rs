@@ -128,7 +128,6 @@ fn prompt(line: &str) -> Option<(&str, &str)> {
     let (before, after) = line.split_once(signs)?;
     let (run, usual) = (after.trim(), line.get(before.len()..)?.starts_with(['$', '#']));
     let spaced = after.is_empty() || after.starts_with(' ');
-    let name = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let words = before.split_whitespace().count();
     if before.is_empty() {
         let typed = line.starts_with('$') && spaced || !line.starts_with('#') && is_command(run);
@@ -137,17 +136,33 @@ fn prompt(line: &str) -> Option<(&str, &str)> {
     if is_command(before) || words > 4 || !(usual && spaced || is_command(run)) {
         return None;
     }
-    if let Some((user, host)) = before.split_once('@') {
-        // Play with Docker: `[node1] (local) root@192.168.0.13 ~`
-        let host = user.strip_prefix('[').filter(|user| user.contains(']')).unwrap_or(host);
-        return Some((host.split(|c| !name(c)).next()?, run));
+    if let Some(host) = host_of(before) {
+        return Some((host, run));
     }
     if before.starts_with(['~', '/']) && words == 1 || before.contains(":\\") {
         return Some((if before == "/ " { CONTAINER } else { "" }, run));
     }
     let host = before.trim().trim_matches(['[', ']', '(', ')']).split(':').next()?;
     let typed = is_command(run) || line.get(before.len()..)?.starts_with('$');
-    (host.chars().all(name) && typed).then_some((host, run))
+    (host.chars().all(is_in_name) && typed).then_some((host, run))
+}
+
+/// The host in the upper line of a prompt that has its sign below, as Play with Docker's has.
+fn upper_prompt<'l>(line: &'l str, next: Option<&str>) -> Option<&'l str> {
+    let (user, folder) = line.trim().rsplit_once(' ')?;
+    let has_sign_below = next.is_some_and(|next| next.trim_start().starts_with('$'));
+    (has_sign_below && folder.starts_with(['~', '/'])).then(|| host_of(user))?
+}
+
+/// The host in `root@node1`, or in Play with Docker's `[node1] (local) root@192.168.0.13`.
+fn host_of(prompt: &str) -> Option<&str> {
+    let (user, host) = prompt.split_once('@')?;
+    let host = user.strip_prefix('[').filter(|user| user.contains(']')).unwrap_or(host);
+    host.split(|c| !is_in_name(c)).next()
+}
+
+const fn is_in_name(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '-' | '_')
 }
 
 fn goes_on(command: &str) -> bool {
@@ -166,7 +181,13 @@ pub(super) fn commands(text: &str, script: bool) -> Vec<(u32, Quoted)> {
     let bare = typed && prompt(first).is_none();
     let margin = first.strip_suffix(first.trim_start()).unwrap_or_default();
     let mut out: Vec<(u32, Quoted)> = Vec::new();
-    for (number, line) in (0..).zip(text.lines()) {
+    let (mut upper_host, mut comments, mut is_after_gap) = ("", String::new(), false);
+    let below = text.lines().skip(1).map(Some).chain([None]);
+    for ((number, line), next) in (0..).zip(text.lines()).zip(below) {
+        if let Some(host) = upper_prompt(line, next).filter(|_| prompt(line).is_none()) {
+            upper_host = host;
+            continue;
+        }
         let line = line.strip_prefix(margin).unwrap_or(line).trim_end();
         let line = line.strip_suffix(" `").map_or_else(|| line.to_owned(), |l| format!("{l} \\"));
         if let Some((_, open)) = out.last_mut().filter(|(_, last)| goes_on(&last.run)) {
@@ -184,22 +205,43 @@ pub(super) fn commands(text: &str, script: bool) -> Vec<(u32, Quoted)> {
         let plain = root
             .or((bare || script && silent && !line.contains('=')).then_some(line.as_str()))
             .filter(|run| is_command(run));
+        // In an output, a comment begins only after a gap. A printed file has comments of its own.
+        let is_between_commands = out.last().is_none_or(|(_, last)| {
+            last.shows.is_empty() || is_after_gap && words::program(&last.run) != "cat"
+        });
+        let is_remark = remark(&line) && is_between_commands;
+        is_after_gap = line.is_empty() || is_remark;
         match (prompt(&line).or(plain.map(|run| ("", run))), out.last_mut()) {
             (Some((host, run)), _) => {
-                let run = uncommented(run).to_owned();
-                out.push((number, Quoted { machine: host.into(), run, ..Quoted::default() }));
+                let (run, beside) = split_comment(run);
+                add_comment(&mut comments, beside);
+                let (run, comments) = (run.to_owned(), std::mem::take(&mut comments));
+                let machine = if host.is_empty() { upper_host } else { host }.to_owned();
+                out.push((number, Quoted { machine, run, comments, ..Quoted::default() }));
             }
-            (None, Some((_, last))) if !(remark(&line) && last.shows.is_empty()) => {
+            (None, _) if is_remark && !line.is_empty() => add_comment(&mut comments, &line),
+            (None, Some((_, last))) if !(line.is_empty() && last.shows.is_empty()) => {
                 last.shows.extend([line.as_str(), "\n"]);
             }
             (None, _) => {}
         }
     }
+    if let Some((_, last)) = out.last_mut() {
+        last.comments += &comments;
+    }
     out.retain(|(_, quoted)| !quoted.run.is_empty());
     out
 }
 
-fn uncommented(run: &str) -> &str {
-    let before = run.split_once(" # ").map(|(before, _)| before.trim_end());
-    before.filter(|before| !goes_on(before)).unwrap_or(run)
+/// A command, and the comment behind it.
+fn split_comment(run: &str) -> (&str, &str) {
+    let parts = run.split_once(" # ").map(|(before, comment)| (before.trim_end(), comment));
+    parts.filter(|(before, _)| !goes_on(before)).unwrap_or((run, ""))
+}
+
+fn add_comment(comments: &mut String, line: &str) {
+    let text = line.trim_start_matches(['#', '/', ' ']);
+    if text.contains(char::is_alphanumeric) && !line.starts_with("#!") {
+        comments.extend([text, "\n"]);
+    }
 }

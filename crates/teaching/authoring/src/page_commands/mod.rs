@@ -27,6 +27,10 @@ pub struct Quoted {
     pub run: String,
     /// The output that the page shows.
     pub shows: String,
+    /// The text of the comments above it and beside it, a line each.
+    pub comments: String,
+    /// The page's prose holds that output too.
+    pub is_output_in_prose: bool,
     /// The compose file that the page shows for it.
     pub compose: String,
     /// Table rows further up in the page: a learner may skip the commands that print them.

@@ -2,6 +2,7 @@
 
 mod beside;
 mod dropped;
+mod faithful;
 
 use super::{enxame, folder, has_all, imported, input, unresolved};
 use std::fs;
