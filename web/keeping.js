@@ -252,9 +252,9 @@ let isBegun = false;
 /** @type {typeof keeping} */
 const offered = {
   begin() {
-    // A page for development is not kept, and a platform decides who gets a package's files.
+    // A page for development, a live preview and a SCORM package are not kept.
     const isPublished = "published" in root.dataset || "oneFile" in globalThis;
-    if (isBegun || !isPublished || "lessons" in root.dataset) return;
+    if (isBegun || !isPublished) return;
     isBegun = true;
     const lasting = lastingReport();
     if (lasting) wake = () => offlineSign.show(lasting);

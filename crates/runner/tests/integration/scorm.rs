@@ -143,6 +143,32 @@ fn a_lesson_of_ours_brings_its_translations_its_editions_and_their_figures() {
 }
 
 #[test]
+fn a_site_has_the_lessons_that_its_course_lists_or_links_to_and_keeps_only_those() {
+    let folder = folder("site-contents", &lesson("lang: pt-BR"));
+    let files = serde_json::json!({ "": "", "lessons/jobs.md": "1", "lessons/compose.md": "2" });
+    let mut list: serde_json::Value =
+        serde_json::from_slice(&fs::read(folder.join("page/site.json")).unwrap()).unwrap();
+    list["groups"] =
+        serde_json::json!([{ "kind": "page", "files": files, "pack": "p", "bytes": 1 }]);
+    fs::write(folder.join("page/site.json"), list.to_string()).unwrap();
+    fs::write(folder.join("lessons/curso.md"), "# C\n## Um\n- [A](aula.md)\n").unwrap();
+    let built = |own: &str| {
+        fs::write(folder.join("lessons/aula.md"), own).unwrap();
+        let output = common::program().current_dir(&folder).args(["site", "--page=page"]).output();
+        assert!(output.unwrap().status.success());
+        let has = |name: &&str| folder.join("site/lessons").join(name).exists();
+        let names = ["jobs.md", "compose.md", "edicoes/compose.1.md", "comum.es.md", "quorum.svg"];
+        let kept = fs::read_to_string(folder.join("site/sw.js")).unwrap();
+        assert!(kept.contains("\"pack\":null") && !kept.contains("jobs.md"), "{kept}");
+        assert_eq!(kept.contains("compose.md"), has(&"compose.md"));
+        Vec::from_iter(names.into_iter().filter(has))
+    };
+    let linking = lesson("").replace("Liste.", "Veja [esta](compose.md).");
+    assert_eq!(built(&linking), ["compose.md", "edicoes/compose.1.md", "comum.es.md"]);
+    assert_eq!(built(&lesson("")), ["comum.es.md"]);
+}
+
+#[test]
 fn the_teacher_is_told_what_an_exam_means_for_the_gradebook() {
     let folder = folder("scorm-exam", &lesson("exam: yes"));
     assert!(scorm(&folder, &["lessons/aula.md"]).contains("«Nota máxima» da atividade em 0"));

@@ -56,11 +56,11 @@ fn part(students: &Bundle, course: String, files: &[&str]) -> Bundle {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::skeleton;
+    use test_support::one_step_lesson;
 
     #[test]
     fn students_get_the_listed_lessons_with_their_terms_and_no_solution_of_an_exam() {
-        let lesson = skeleton("a", "A").replace("O swarm escolhe", "O [[enxame]] escolhe");
+        let lesson = one_step_lesson("a", "A").replace("O swarm escolhe", "O [[enxame]] escolhe");
         let exam = lesson.replace("seed: 2026", "exam: yes");
         let course = "# C\n## Um\n- [A](a.md)\n- [N](nossa.md)\n- [P](p.md)\n\
                       ## Glossário\n- **enxame**: muitas abelhas\n";

@@ -39,7 +39,7 @@ pub(super) fn bring_former(slot: &Slot, wanted: Option<u64>, dispatch: &Callback
 }
 
 fn came(slot: Slot, file: String, text: Result<String, String>) -> Action {
-    let text = text.map_err(|reason| wire::Notice::LessonFetch { file, reason });
+    let text = text.map_err(|reason| Box::new(wire::Notice::LessonFetch { file, reason }.into()));
     Action::labs(LabCommand::Came(slot, text))
 }
 

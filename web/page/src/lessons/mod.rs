@@ -8,6 +8,7 @@ pub(crate) mod progress;
 
 pub(crate) use web_common::lessons::{Listed, known, list};
 
+use crate::platform::dom;
 use crate::storage::{self, Attempts, Slot};
 use course::{ENTRANCE, Topics, is_error, is_incident};
 use lesson::Course;
@@ -24,6 +25,13 @@ pub(crate) fn course() -> &'static Course {
 /// The lesson of a file, in whatever language: one of ours, or of the teacher's course.
 pub(crate) fn find(file: &str) -> Option<&'static Listed> {
     of_teacher(file).map(|(listed, _)| listed).or_else(|| ours(file))
+}
+
+/// Whether a lesson's files stand beside the page. A teacher's site or package names the few of
+/// ours that it carries.
+pub(crate) fn is_carried(file: &str) -> bool {
+    let Some((lesson, carried)) = ours(file).zip(dom::root("data-lessons")) else { return true };
+    carried.split(' ').any(|name| name == lesson.file)
 }
 
 fn of_teacher(file: &str) -> Option<&'static (Listed, String)> {

@@ -160,7 +160,7 @@ mod tests {
     fn own_lessons_are_kept_under_the_name_of_their_course() {
         let course = "# Redes 2\n- [R](jobs.md)\n  - [A](aulas/a.v1.md)\n\
                       ## Um\n- [A](aulas/a.v1.md)\n- [N](replicas-e-scale.md)\n";
-        let lessons = vec![("a.v1.md".to_owned(), authoring::skeleton("a", "Três"))];
+        let lessons = vec![("a.v1.md".to_owned(), test_support::one_step_lesson("a", "Três"))];
         let own = Own::of(&Bundle { course: course.into(), lessons }, None);
         assert!(own.course.lessons().eq(["redes-2--aulas-a-v1.md", "replicas-e-scale.md"]));
         assert!(own.course.routes[0].files().eq(["jobs.md", "redes-2--aulas-a-v1.md"]));

@@ -240,7 +240,7 @@ mod tests {
 
     #[test]
     fn a_lesson_is_listed_once_and_keeps_a_figure_that_came_before_it() {
-        let lesson = authoring::skeleton("a", "Três") + "\n![Um nó](no.svg)\n";
+        let lesson = test_support::one_step_lesson("a", "Três") + "\n![Um nó](no.svg)\n";
         let (mut building, mut shared) = (Building::default(), Shared::default());
         for (name, text) in [("no.svg", "<svg/>"), ("a.md", &lesson), ("a.md", &lesson)] {
             reduce(&mut building, &mut shared, Build::Files(vec![Read::of_text(name, text)]));
@@ -264,7 +264,8 @@ mod tests {
 
     #[test]
     fn another_lesson_with_a_taken_file_name_waits_for_the_teachers_answer() {
-        let [first, second] = ["Semana 1", "Semana 2"].map(|title| authoring::skeleton("a", title));
+        let [first, second] =
+            ["Semana 1", "Semana 2"].map(|title| test_support::one_step_lesson("a", title));
         let mut building = Building::default();
         assert!(add(&mut building, &first).is_empty() && add(&mut building, &second).is_empty());
         assert_eq!(building.own.lessons, [("aula.md".to_owned(), first.clone())]);

@@ -121,11 +121,8 @@ pub(crate) fn inlines(inner: &[Inline]) -> Html {
     html! { <>{ for inner.iter().map(inline) }</> }
 }
 
-/// Whether the page has a lesson. The document of a SCORM package names the few that it carries.
 fn can_open(file: &str) -> bool {
-    let Some(lesson) = lessons::find(lessons::meant(file)) else { return false };
-    let Some(carried) = dom::root("data-lessons") else { return true };
-    !lessons::known(lesson.file) || carried.split(' ').any(|name| name == lesson.file)
+    lessons::find(lessons::meant(file)).is_some_and(|lesson| lessons::is_carried(lesson.file))
 }
 
 fn inline(piece: &Inline) -> Html {

@@ -94,9 +94,13 @@ async fn hand_out(name: String, course: &Bundle, to: Host) -> Result<(), String>
 /// The page's files, whose document holds the course.
 async fn with_course(course: &Bundle, to: Host) -> Result<Files, String> {
     let site = Site::read(&file_of_page(site::LIST).await?)?;
-    let paths = site.needs_for(course, to);
-    let addresses: Vec<String> = paths.iter().map(|path| as_published(path)).collect();
-    let files = paths.into_iter().zip(files_of_page(&addresses).await?).collect();
+    let mut files = Files::new();
+    while let paths = site.lacking(&files, course, to)
+        && !paths.is_empty()
+    {
+        let addresses: Vec<String> = paths.iter().map(|path| as_published(path)).collect();
+        files.extend(paths.into_iter().zip(files_of_page(&addresses).await?));
+    }
     site.with_course(files, course, to)
 }
 

@@ -23,34 +23,27 @@ use groups::{DOCUMENT, Group};
 /// The file that lists all others.
 pub const SITE: &str = "site.json";
 
-/// The folder of the packs. Among the lessons, no SCORM package takes them along.
+/// The folder of the packs. A teacher's site or package has none.
 const PACKS: &str = "lessons/packs";
 
 /// The bytes of files, by their paths in the page.
 type Files = BTreeMap<String, Vec<u8>>;
 
-/// A published page looked at under the same address has a worker that would go on showing it.
-const FORGET: &str = "\
-addEventListener('install', () => skipWaiting());
-addEventListener('activate', (event) => event.waitUntil((async () => {
-  await registration.unregister();
-  for (const tab of await clients.matchAll({ type: 'window' })) tab.navigate(tab.url);
-})()));
-";
-
 /// Writes a worker that removes itself into `out`.
 pub fn forget(out: &Path) -> Result<()> {
     let mut files = Files::new();
     read(out, "", &mut files)?;
-    finish(out, &Vec::from_iter(files.keys()), FORGET)
+    finish(out, &Vec::from_iter(files.keys()), server::NO_SERVICE_WORKER, &[])
 }
 
 /// Writes a worker, and beside it the list from which the page makes a copy of itself for a
 /// teacher's course. The list holds the worker's text, because a browser that has kept the page
 /// would get a newer build's from the host.
-fn finish(out: &Path, names: &[&String], worker: &str) -> Result<()> {
-    fs::write(out.join(SITE), json!({ "files": names, "worker": worker }).to_string())?;
-    fs::write(out.join("sw.js"), worker).context("cannot write the service worker")
+fn finish(out: &Path, names: &[&String], worker: &str, groups: &[Group]) -> Result<()> {
+    let list = json!({ "files": names, "worker": worker, "groups": groups });
+    fs::write(out.join(SITE), list.to_string())?;
+    let script = format!("const GROUPS = {};\n{worker}", list["groups"]);
+    fs::write(out.join("sw.js"), script).context("cannot write the service worker")
 }
 
 /// Writes the worker of the page in `out`, with packs that only the host compresses.
@@ -84,7 +77,7 @@ pub fn write_shortened(
     }
     let worker = worker(&fs::read_to_string(out.join("index.html"))?, &files, &groups)?;
     let packs = groups.iter().filter_map(|group| group.pack.as_ref());
-    finish(out, &Vec::from_iter(files.keys().chain(packs)), &shorten(&worker))
+    finish(out, &Vec::from_iter(files.keys().chain(packs)), &shorten(&worker), &groups)
 }
 
 /// A group's texts as one JSON object. A browser fetches its other files one by one.
@@ -94,7 +87,7 @@ fn texts_of(group: &Group, files: &Files) -> Result<Vec<u8>> {
     Ok(serde_json::to_vec(&BTreeMap::from_iter(texts))?)
 }
 
-/// The text of `web/sw.js` below its constants.
+/// The text of `web/sw.js` below its constants, except `GROUPS`.
 fn worker(document: &str, files: &Files, groups: &[Group]) -> Result<String> {
     let script = fs::read_to_string(root().join("web/sw.js"))?;
     let groups = serde_json::to_string(groups)?;
@@ -104,8 +97,7 @@ fn worker(document: &str, files: &Files, groups: &[Group]) -> Result<String> {
     let marks = json!({ DOCUMENT: linked, SITE: [build] });
     let shared = json!(Vec::from_iter(linked.iter().filter(|name| name.starts_with("transfer-"))));
     Ok(format!(
-        "const BUILD = \"{build}\";\nconst GROUPS = {groups};\nconst MARKS = {marks};\n\
-         importScripts(...{shared});\n{script}"
+        "const BUILD = \"{build}\";\nconst MARKS = {marks};\nimportScripts(...{shared});\n{script}"
     ))
 }
 
@@ -188,7 +180,7 @@ mod tests {
         let out = page("builds");
         let build = || {
             write(&out).unwrap();
-            fs::read_to_string(out.join("sw.js")).unwrap().lines().next().unwrap().to_owned()
+            fs::read_to_string(out.join("sw.js")).unwrap().lines().nth(1).unwrap().to_owned()
         };
         assert_eq!(build(), build(), "the same page is the same build");
         for name in ["index.html", "icon.svg", "lessons/é 100%.md"] {

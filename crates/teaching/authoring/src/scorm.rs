@@ -5,12 +5,8 @@
 //! storage for each student. The page itself only reads `data-lessons` and `data-named`. In the
 //! tests `tests/page/e2e/src/moodle.js` stands in for Moodle.
 
-mod contents;
-
-pub(crate) use contents::Contents;
-
 use crate::printout::html::escaped;
-use crate::site::{Files, INDEX, text};
+use crate::site::{Files, INDEX, file_today, text};
 use lesson::format::bundle::{Bundle, kept_as};
 use lesson::format::course::FILE;
 use lesson::format::path::to_link;
@@ -76,12 +72,6 @@ pub fn exam_warning(files: &Files, own: &Bundle) -> Result<Option<String>, Strin
     })
 }
 
-/// Today's original of one of our lessons, which a course may list by a translation or an old name.
-fn file_today(file: &str) -> String {
-    let (original, _) = Language::of_file(file);
-    [course::successor(original.trim_end_matches(".md")), ".md"].concat()
-}
-
 fn planned(files: &Files, own: &Bundle, course: &Course) -> Result<Vec<Planned>, String> {
     let mut lessons = Vec::new();
     for file in course.lessons() {
@@ -103,12 +93,9 @@ fn planned(files: &Files, own: &Bundle, course: &Course) -> Result<Vec<Planned>,
 }
 
 /// Makes a package of the page's document and its other files.
-pub(crate) fn complete(files: &mut Files, index: String, own: &Bundle) -> Result<(), String> {
+pub(crate) fn complete(files: &mut Files, index: &str, own: &Bundle) -> Result<(), String> {
     text(files, SCRIPT)?;
-    let contents = Contents::of(own);
-    contents.select(files);
-    let index = contents.named_in(&index).unwrap_or(index);
-    files.push((INDEX.into(), framed(&index).into()));
+    files.push((INDEX.into(), framed(index).into()));
     let (course, _) = Course::read(FILE, &own.course, &|_| true);
     let lessons = planned(files, own, &course)?;
     let id = format!("enxame-{:x}", support::fnv(course.title.as_bytes()));
