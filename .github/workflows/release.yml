@@ -114,6 +114,15 @@ jobs:
           tar -xf tested/*.tar -C enxame-page
           cp enxame-page/enxame.html release/enxame.html
           tar -czf release/enxame-page.tar.gz enxame-page
+      # `enxame site` finds the page beside the program.
+      - working-directory: release
+        run: |
+          for archive in enxame-linux.tar.gz enxame-macos.tar.gz; do
+            tar -xzf "$archive"
+            tar -czf "$archive" enxame enxame-page.tar.gz
+            rm enxame
+          done
+          zip enxame-windows.zip enxame-page.tar.gz
       - run: |
           (cd release && sha256sum -- *) > SHA256SUMS
           mv SHA256SUMS release/SHA256SUMS

@@ -1,6 +1,6 @@
 //! `enxame init`: writes the repository with which a teacher's own site begins.
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use authoring::site::Files;
 use clap::Args;
 use course::project::{self, VERSION};
@@ -10,6 +10,11 @@ use std::io::Write;
 use std::path::PathBuf;
 
 const IGNORED: &str = "/site/\n/scorm*.zip\n/enxame\n/enxame.exe\n/enxame-*\n";
+
+const WORKFLOW: &str = ".github/workflows/site.yml";
+
+/// No account can have this name, so a workflow that still has it downloads nobody's program.
+const NO_REPOSITORY: &str = "<owner>/<name>";
 
 /// The options of `enxame init`.
 #[derive(Args)]
@@ -39,16 +44,29 @@ impl Init {
             ensure!(!path.exists(), say!("enxame.error.file-exists", file = path.display()));
         }
         super::write(&self.folder, &files)?;
-        Ok(paths().try_for_each(|path| writeln!(out, "{}", path.display()))?)
+        paths().try_for_each(|path| writeln!(out, "{}", path.display()))?;
+        if self.repository().is_none() {
+            let (file, placeholder) = (self.folder.join(WORKFLOW), NO_REPOSITORY);
+            let todo = say!("enxame.init.workflow-needs", file = file.display(), placeholder);
+            writeln!(std::io::stderr(), "{todo}")?;
+        }
+        Ok(())
+    }
+
+    fn repository(&self) -> Option<&str> {
+        self.repository.as_deref().or(project::repository())
     }
 
     fn files(&self) -> Result<Files> {
-        let repository = self.repository.as_deref().or(project::repository());
-        let repository = repository.with_context(|| say!("enxame.init.no-repository"))?;
+        let guide = say!("page.guide.writing-path");
+        let link = |repository| format!("https://github.com/{repository}/blob/v{VERSION}/{guide}");
+        let guide = self.repository().map_or_else(|| guide.clone(), link);
+        let repository = self.repository().unwrap_or(NO_REPOSITORY);
         let title = self.title.clone().unwrap_or_else(|| say!("page.build.new.title"));
         let title = title.replace('\n', " ");
         let fill = |text: &str| {
             let text = text.replace("{repository}", repository).replace("{version}", VERSION);
+            let text = text.replace("{guide}", &guide);
             text.replace("{language}", Language::reader().short()).replace("{title}", &title)
         };
         let id = say!("page.file.my-lesson");
@@ -65,7 +83,7 @@ impl Init {
             ("README.md".to_owned(), fill(readme)),
             (format!("lessons/{}", course::FILE), course),
             (format!("lessons/{file}"), lesson),
-            (".github/workflows/site.yml".to_owned(), fill(include_str!("start/site.yml"))),
+            (WORKFLOW.to_owned(), fill(include_str!("start/site.yml"))),
             (".gitignore".to_owned(), IGNORED.to_owned()),
         ];
         Ok(files.map(|(path, text)| (path, text.into_bytes())).into())

@@ -1,19 +1,22 @@
 //! Reads the page of a release, from its archive or from the unpacked folder.
 
 use crate::destination::protect_input;
-use anyhow::{Context, Error, Result, bail};
+use anyhow::{Context, Error, Result, ensure};
 use authoring::site::{Files, Host, LIST, Site, lacks};
-use course::project::{self, VERSION};
 use flate2::read::GzDecoder;
 use lesson::format::bundle::Bundle;
 use locale::say;
 use std::collections::BTreeMap;
+use std::env;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 /// The page's name among the files of a release.
-pub(super) const ARCHIVE: &str = "enxame-page.tar.gz";
+const ARCHIVE: &str = "enxame-page.tar.gz";
+
+/// The folder inside that archive.
+const FOLDER: &str = "enxame-page";
 
 /// A built page.
 pub(super) struct Page {
@@ -27,12 +30,25 @@ enum Store {
 }
 
 impl Page {
-    pub(super) fn open(path: &Path) -> Result<Self> {
-        let file = path.display();
-        if !path.exists() {
-            let link = project::link(&format!("releases/download/v{VERSION}/{ARCHIVE}"));
-            bail!(say!("enxame.site.no-page", file, archive = link.as_deref().unwrap_or(ARCHIVE)));
+    /// Opens the named page, or else the one in the working directory or beside the program.
+    pub(super) fn find(named: Option<&Path>) -> Result<Self> {
+        if let Some(path) = named {
+            ensure!(path.exists(), say!("enxame.error.no-path", path = path.display()));
+            return Self::open(path);
         }
+        // The program may be started through a link in a folder of the PATH.
+        let program = env::current_exe()?;
+        let program =
+            fs::read_link(&program).map_or(program.clone(), |to| program.with_file_name(to));
+        let places =
+            [ARCHIVE.into(), program.with_file_name(ARCHIVE), program.with_file_name(FOLDER)];
+        let command = || format!("cargo xtask dist --out \"{}\"", places[2].display());
+        let found = places.iter().find(|path| path.exists());
+        Self::open(found.with_context(|| say!("enxame.site.no-page", command = command()))?)
+    }
+
+    fn open(path: &Path) -> Result<Self> {
+        let file = path.display();
         protect_input(path);
         let store = match path.is_dir() {
             true => Store::Folder(path.to_owned()),
@@ -45,11 +61,26 @@ impl Page {
         self.site.files.contains(&["lessons/", file].concat())
     }
 
+    pub(super) fn read(&self, path: &str) -> Result<Vec<u8>> {
+        self.store.read(path)
+    }
+
+    /// Like [`Self::read`], for a path from outside, which must not lead out of the page.
+    pub(super) fn read_listed(&self, path: &str) -> Option<Vec<u8>> {
+        self.site.files.iter().find(|listed| *listed == path).and_then(|it| self.read(it).ok())
+    }
+
     /// All that a host gets of this page and a course.
     pub(super) fn with_course(&self, students: &Bundle, host: Host) -> Result<Files> {
-        let read = |path: String| self.store.read(&path).map(|bytes| (path, bytes));
-        let paths = self.site.needs_for(students, host);
-        let files = paths.into_iter().map(read).collect::<Result<_>>()?;
+        let mut files = Files::new();
+        while let paths = self.site.lacking(&files, students, host)
+            && !paths.is_empty()
+        {
+            for path in paths {
+                let bytes = self.read(&path)?;
+                files.push((path, bytes));
+            }
+        }
         self.site.with_course(files, students, host).map_err(Error::msg)
     }
 }

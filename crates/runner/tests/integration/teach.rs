@@ -55,18 +55,18 @@ const CREATE: &str = "docker service create --name site --replicas 3 nginx\n";
 fn a_new_lesson_is_proven_played_and_graded() {
     let folder = folder("new");
     good(&folder, &["new", "aula", "--title", "Três"], "");
-    assert!(good(&folder, &["check", "aula.md"], "").contains("1 de 1 passos validados"));
+    assert!(good(&folder, &["check", "aula.md"], "").contains("2 passos validados"));
     assert_eq!(enxame(&folder, &["new", "aula"], "").status, 2, "it must not be overwritten");
     assert_eq!(enxame(&folder, &["check", "outra.md"], "").status, 2, "there is no such file");
 
     let first = good(&folder, &["play", "aula.md", "--save", "ana.json"], "docker node ls\n");
     assert!(first.contains("# Três") || first.starts_with("Três\n"), "{first}");
-    assert!(first.contains("0 de 1 passos"), "{first}");
+    assert!(first.contains("0 de 2 passos"), "{first}");
     fs::copy(folder.join("ana.json"), folder.join("beto.json")).unwrap();
     let more = ["node 2\ndocker ps\nnode 1\ndica\n", CREATE].concat();
     let second = good(&folder, &["play", "aula.md", "--save", "ana.json"], &more);
     assert!(second.contains("● Três réplicas em execução"), "{second}");
-    assert!(second.contains("root@node2 $ docker ps") && second.contains("1 de 1"), "{second}");
+    assert!(second.contains("root@node2 $ docker ps") && second.contains("1 de 2"), "{second}");
 
     let named = fs::read_to_string(folder.join("ana.json")).unwrap();
     fs::write(
@@ -84,8 +84,8 @@ fn a_new_lesson_is_proven_played_and_graded() {
     let table = enxame(&folder, &["grade", "--csv", "--lessons=.", ".", "--answer", shared], "");
     assert_eq!(table.status, 1);
     let rows: Vec<&str> = table.out.lines().collect();
-    assert!(rows[1].starts_with("ana;Três;1;1;1;"), "{}", table.out);
-    assert!(rows[2].starts_with("Beto;Três;0;1;0;1;"), "{}", table.out);
+    assert!(rows[1].starts_with("ana;Três;1;2;1;"), "{}", table.out);
+    assert!(rows[2].starts_with("Beto;Três;0;2;0;1;"), "{}", table.out);
     assert!(rows[2].contains("o arquivo diz 1 passo, mas a correção contou 0"), "{}", table.out);
 
     // the page puts all lessons of a learner into one file
@@ -118,7 +118,7 @@ fn the_way_of_a_request_is_printed_unless_it_would_be_a_clue() {
 fn a_work_that_replays_otherwise_goes_on_and_its_teacher_gets_both_results() {
     let folder = folder("otherwise");
     let play = ["play", "aula.md", "--save", "ana.json"];
-    good(&folder, &["new", "aula"], "");
+    fs::write(folder.join("aula.md"), test_support::one_step_lesson("aula", "Aula")).unwrap();
     good(&folder, &play, CREATE);
     // An earlier build took a flag that this one refuses.
     let text = fs::read_to_string(folder.join("ana.json")).unwrap();
@@ -173,7 +173,7 @@ fn what_was_typed_becomes_a_lesson_that_is_proven() {
 #[test]
 fn a_lesson_is_recorded_step_by_step_while_another_is_played() {
     let folder = folder("record-steps");
-    good(&folder, &["new", "aula"], "");
+    fs::write(folder.join("aula.md"), test_support::one_step_lesson("aula", "Aula")).unwrap();
     let typed = "docker volume create antes\ngravar inicio Aula\ndocker node promote node2\n\
                  gravar passo Promova\ngravar marcar 9\ngravar marcar 2\ngravar texto Mais um!\n\
                  root@node3 $ docker node ls\n";
@@ -581,7 +581,7 @@ fn a_starting_repository_becomes_a_site_only_while_its_lessons_pass() {
     let release = format!("escola/enxame/releases/download/v{}", course::project::VERSION);
     assert!(read(".github/workflows/site.yml").contains(&release));
     assert_eq!(enxame(&folder, &["init", "--repository", "a/b"], "").status, 2);
-    assert!(good(&folder, &["site"], "").contains("1 de 1 passos validados"));
+    assert!(good(&folder, &["site"], "").contains("2 passos validados"));
     let index = read("site/index.html");
     let own = lesson::format::bundle::Bundle::from_link(index.split('"').nth(3).unwrap()).unwrap();
     assert!(own.course.starts_with("# Redes & cia") && own.text("minha-licao.md").is_some());
@@ -590,6 +590,21 @@ fn a_starting_repository_becomes_a_site_only_while_its_lessons_pass() {
     let broken = read("lessons/minha-licao.md").replace("--replicas 3", "--replicas 2");
     fs::write(folder.join("lessons/minha-licao.md"), broken).unwrap();
     assert_eq!((enxame(&folder, &["site"], "").status, read("site/index.html")), (1, index));
+}
+
+#[test]
+fn init_needs_no_option_and_site_finds_the_page_beside_the_program() {
+    let [bare, release] = [folder("init-bare"), repository("init-release")];
+    let ran = enxame(&bare, &["init"], "");
+    let needs_repository = ran.err.contains("<owner>/<name> em ");
+    assert_eq!((ran.status, needs_repository), (0, course::project::repository().is_none()));
+    has_all(&enxame(&bare, &["site"], "").err, &["cargo xtask dist --out"]);
+
+    let program = Path::new(env!("CARGO_BIN_EXE_enxame"));
+    let installed = release.join(program.file_name().unwrap());
+    fs::hard_link(program, &installed).unwrap();
+    let output = std::process::Command::new(installed).arg("site").current_dir(&bare).output();
+    assert!(output.unwrap().status.success() && bare.join("site/index.html").exists());
 }
 
 #[test]
@@ -620,7 +635,8 @@ fn a_package_counts_the_lessons_of_its_course_its_route_or_one_alone() {
 #[test]
 fn the_labs_words_act_in_a_pipe() {
     let folder = folder("words");
-    fs::write(folder.join("aula.md"), authoring::skeleton("aula", "Aula")).expect("the lesson");
+    fs::write(folder.join("aula.md"), test_support::one_step_lesson("aula", "Aula"))
+        .expect("the lesson");
     let play = |lines: &str| good(&folder, &["play", "aula.md"], lines);
     for (words, passed) in [("undo", 0), ("restart", 0), ("undo\nredo", 1), ("ls\ndesfazer", 1)] {
         let told = play(&format!("{CREATE}{words}\n"));
@@ -640,7 +656,7 @@ fn the_labs_words_act_in_a_pipe() {
 fn a_printed_solution_can_be_typed() {
     let folder = folder("solution");
     let more = "```solution\n@poweroff node2\n@wait 20s\nroot@node1 $ cat > a <<E\n> b\n> E\n";
-    let text = authoring::skeleton("aula", "Aula").replace("```solution\n", more);
+    let text = test_support::one_step_lesson("aula", "Aula").replace("```solution\n", more);
     fs::write(folder.join("aula.md"), text).expect("the lesson");
     let told = good(&folder, &["play", "aula.md"], "solution\n");
     let (_, printed) = told.split_once("$ solution\n").expect("the word");

@@ -16,7 +16,7 @@ jobs:
         with:
           persist-credentials: false
       - run: |
-          for file in enxame-linux.tar.gz enxame-page.tar.gz SHA256SUMS; do
+          for file in enxame-linux.tar.gz SHA256SUMS; do
             curl --fail --silent --show-error --location --retry 3 --remote-name "$ENXAME_RELEASE/$file"
           done
           sha256sum --check --ignore-missing SHA256SUMS
