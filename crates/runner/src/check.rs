@@ -42,45 +42,65 @@ pub fn run(
     let checked =
         files.par_iter().with_max_len(1).map(|(file, text)| match words::original_of(file) {
             Some(_) => Translation::read(file).map(|words| checked_words(&words)),
-            None => Ok(checked(file, text, extent)),
+            None => Ok(checked_while(file, text, extent, &|| true)),
         });
     let checked: Vec<_> = checked.collect();
     let mut report = Report::new(out, format);
     let mut good = true;
     for ((file, text), checked) in files.iter().zip(checked) {
-        let (mut found, done) = checked?;
+        let mut checked = checked?;
+        let found = &mut checked.findings;
         found.extend(same_id(file, text, &files));
         // A translation that is checked itself names its own stale passages.
         for words in words::files_of(file).iter().filter(|it| files.iter().all(|f| f.0 != **it)) {
             found.extend(Translation::read(words)?.findings());
         }
-        let name = file.display().to_string();
-        for finding in &found {
-            report.finding(finding)?;
-        }
-        let failed = found.iter().any(|d| d.severity == Severity::Error);
-        good &= !failed;
-        if !failed {
-            report.remark(&format!("{name}: {done}"))?;
-        }
+        good &= checked.print(&mut report, file)?;
     }
     report.end()?;
     Ok(good)
 }
 
-/// Like [`checked`], for the file that a translation's words make of their original.
-fn checked_words(words: &Translation) -> (Vec<Diagnostic>, String) {
-    let translated = words.translated();
-    let (found, done) = match words.original.extension().is_some_and(|end| end == "svg") {
-        true => (Vec::new(), say!("enxame.check.drawing")),
-        false => checked(&words.whole_file(), &translated.text, Extent::Translation),
-    };
-    let found = found.into_iter().map(|it| words.placed(&translated, it));
-    (words.findings().into_iter().chain(found).collect(), done)
+/// The result of checking one file.
+pub(crate) struct Checked {
+    pub(crate) findings: Vec<Diagnostic>,
+    /// What was done with the file.
+    summary: String,
 }
 
-/// What is found in a file, and what was done with it.
-fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String) {
+impl Checked {
+    /// Prints the findings, and the summary if none is an error. Whether that is so.
+    pub(crate) fn print(&self, report: &mut Report<impl Write>, file: &Path) -> Result<bool> {
+        self.findings.iter().try_for_each(|finding| report.finding(finding))?;
+        let has_passed = self.findings.iter().all(|finding| finding.severity != Severity::Error);
+        if has_passed {
+            report.remark(&format!("{}: {}", file.display(), self.summary))?;
+        }
+        Ok(has_passed)
+    }
+}
+
+/// Checks the file that a translation's words make of their original.
+fn checked_words(words: &Translation) -> Checked {
+    let translated = words.translated();
+    let Checked { findings, summary } =
+        match words.original.extension().is_some_and(|it| it == "svg") {
+            true => Checked { findings: Vec::new(), summary: say!("enxame.check.drawing") },
+            false => {
+                checked_while(&words.whole_file(), &translated.text, Extent::Translation, &|| true)
+            }
+        };
+    let found = findings.into_iter().map(|it| words.placed(&translated, it));
+    Checked { findings: words.findings().into_iter().chain(found).collect(), summary }
+}
+
+/// Checks a file. The validation stops early, and is then incomplete, once it is no longer wanted.
+pub(crate) fn checked_while(
+    file: &Path,
+    text: &str,
+    extent: Extent,
+    is_wanted: &dyn Fn() -> bool,
+) -> Checked {
     let name = file.display().to_string();
     let is_course = course_file::is_course(file)
         || words::of_whole(file)
@@ -108,10 +128,10 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
         let text = &attached(file, text);
         let (lesson, mut found) = lint::review(&name, text, &|id| is_beside(file, id));
         if lesson.is_student_edition {
-            return (found, say!("enxame.check.students"));
+            return Checked { findings: found, summary: say!("enxame.check.students") };
         }
         if lint::is_playable(&found) {
-            let proven = validate(&name, &lesson, extent);
+            let proven = validate(&name, &lesson, extent, is_wanted);
             found = lint::with_validation(&found, &proven);
         }
         found.extend(lint::unattached(&name, text));
@@ -123,20 +143,25 @@ fn checked(file: &Path, text: &str, extent: Extent) -> (Vec<Diagnostic>, String)
         (found, if lucky { say!("enxame.check.lucky") } else { proven })
     };
     found.extend(translated(file, text));
-    (found, done)
+    Checked { findings: found, summary: done }
 }
 
 /// Validates a lesson, and shows on a terminal how far that is.
-fn validate(name: &str, lesson: &Lesson, extent: Extent) -> Vec<Diagnostic> {
+fn validate(
+    name: &str,
+    lesson: &Lesson,
+    extent: Extent,
+    is_wanted: &dyn Fn() -> bool,
+) -> Vec<Diagnostic> {
     let mut validator = Validator::new(name, lesson, extent);
     let (line, steps) = (ProgressLine::new(), lesson.steps.len());
     for step in 1.. {
         line.show(&say!("enxame.check.progress", id = lesson.id, step = steps.min(step), steps));
-        if !validator.step() {
+        if !is_wanted() || !validator.step() {
             break;
         }
     }
-    validator.finish()
+    validator.found().to_vec()
 }
 
 /// The line and the value of a lesson's `id`.

@@ -17,6 +17,16 @@ use anyhow::{Context, Result};
 /// How many ports above the wished one are tried.
 const TRIES: u16 = 100;
 
+/// A service worker that removes itself. A published page that a browser has kept under the same
+/// address would otherwise go on showing.
+pub const NO_SERVICE_WORKER: &str = "\
+addEventListener('install', () => skipWaiting());
+addEventListener('activate', (event) => event.waitUntil((async () => {
+  await registration.unregister();
+  for (const tab of await clients.matchAll({ type: 'window' })) tab.navigate(tab.url);
+})()));
+";
+
 /// Listens on `port` or the next free one above it, for this machine alone.
 ///
 /// # Errors
@@ -51,8 +61,20 @@ pub type Maker<'m> = dyn Fn(&str) + Sync + 'm;
 
 /// Like [`serve`], for a folder with files that are made when somebody asks for them.
 pub fn serve_making(listener: &TcpListener, folder: &Path, prefix: &str, make: &Maker<'_>) {
-    let line: &Line = &|_, bytes, mut to| to.write_all(bytes);
-    listen(listener, &Site { folder, prefix, make, line });
+    listen(listener, &in_folder(folder, prefix, make), &send);
+}
+
+/// Answers with what `content` gives for a target without its first slash. Only requests that name
+/// this machine get an answer, so a website cannot read it by pointing its own name here.
+pub fn serve_private(listener: &TcpListener, content: &(dyn Fn(&str) -> Option<Vec<u8>> + Sync)) {
+    let respond = |Request { target, host, .. }: &Request| {
+        let name = host.split(':').next().unwrap_or_default();
+        let target =
+            target.strip_prefix('/').filter(|_| ["localhost", "127.0.0.1"].contains(&name))?;
+        let path = target.split('?').next().filter(|path| !path.is_empty()).unwrap_or("index.html");
+        Some(("200 OK", mime(Path::new(path)), "", content(target)?))
+    };
+    listen(listener, &respond, &send);
 }
 
 /// Sends an answer: it gets what was asked for, the answer's bytes and the connection.
@@ -60,48 +82,73 @@ pub type Line = dyn Fn(&str, &[u8], &TcpStream) -> std::io::Result<()> + Sync;
 
 /// Like [`serve`], over a line that a test may slow down or cut.
 pub fn serve_over(listener: &TcpListener, folder: &Path, prefix: &str, line: &Line) {
-    listen(listener, &Site { folder, prefix, make: &|_| {}, line });
+    listen(listener, &in_folder(folder, prefix, &|_| {}), line);
 }
 
-struct Site<'s> {
-    folder: &'s Path,
-    prefix: &'s str,
-    make: &'s Maker<'s>,
-    line: &'s Line,
+fn send(_: &str, bytes: &[u8], mut to: &TcpStream) -> std::io::Result<()> {
+    to.write_all(bytes)
 }
 
-fn listen(listener: &TcpListener, site: &Site<'_>) {
+#[derive(Default)]
+struct Request {
+    method: String,
+    target: String,
+    host: String,
+    accepts_gzip: bool,
+}
+
+type Responder<'r> = dyn Fn(&Request) -> Option<Answer> + Sync + 'r;
+
+fn in_folder(
+    folder: &Path,
+    prefix: &str,
+    make: &Maker<'_>,
+) -> impl Fn(&Request) -> Option<Answer> + Sync {
+    move |request| {
+        let rest = request.target.strip_prefix(prefix)?;
+        make(rest);
+        let path = file(folder, rest)?;
+        let body = fs::read(&path).ok();
+        match request.accepts_gzip.then(|| fs::read(small(&path)).ok()).flatten() {
+            Some(body) => Some(("200 OK", mime(&path), "Content-Encoding: gzip\r\n", body)),
+            None => Some(("200 OK", mime(&path), "", body?)),
+        }
+    }
+}
+
+fn listen(listener: &TcpListener, respond: &Responder<'_>, line: &Line) {
     thread::scope(|scope| {
         for stream in listener.incoming().flatten() {
             // A browser that goes away in the middle is nothing to report.
-            scope.spawn(move || drop(answer(&stream, site)));
+            scope.spawn(move || drop(answer(&stream, respond, line)));
         }
     });
 }
 
-fn answer(stream: &TcpStream, site: &Site<'_>) -> std::io::Result<()> {
-    let Site { folder, prefix, make, line } = *site;
+fn read_request(stream: &TcpStream) -> std::io::Result<Request> {
     stream.set_read_timeout(Some(Duration::from_secs(30)))?;
     let mut reader = BufReader::new(stream.take(64 * 1024));
     let mut first = String::new();
     reader.read_line(&mut first)?;
+    let mut words = first.split_whitespace().map(str::to_owned);
+    let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+    let mut request = Request { method, target, ..Request::default() };
     let mut header = String::new();
-    let mut packed = false;
     while reader.read_line(&mut header)? > 2 {
-        let line = header.to_ascii_lowercase();
-        packed |= line.starts_with("accept-encoding:") && line.contains("gzip");
-        header.clear();
+        match std::mem::take(&mut header).to_ascii_lowercase().split_once(':') {
+            Some(("accept-encoding", value)) => request.accepts_gzip |= value.contains("gzip"),
+            Some(("host", value)) => value.trim().clone_into(&mut request.host),
+            _ => {}
+        }
     }
-    let mut words = first.split_whitespace();
-    let (method, target) = (words.next().unwrap_or(""), words.next().unwrap_or("/"));
-    let (status, kind, encoding, body) = match method {
-        "GET" | "HEAD" => match target.strip_prefix(prefix) {
-            Some(rest) => {
-                make(rest);
-                respond(folder, rest, packed)
-            }
-            None => not_found(),
-        },
+    Ok(request)
+}
+
+fn answer(stream: &TcpStream, respond: &Responder<'_>, line: &Line) -> std::io::Result<()> {
+    let request = read_request(stream)?;
+    let Request { method, target, .. } = &request;
+    let (status, kind, encoding, body) = match method.as_str() {
+        "GET" | "HEAD" => respond(&request).unwrap_or_else(not_found),
         _ => ("405 Method Not Allowed", TEXT, "", b"only GET and HEAD\n".to_vec()),
     };
     let mut out = Vec::new();
@@ -121,16 +168,6 @@ const TEXT: &str = "text/plain; charset=utf-8";
 
 /// Status, kind, the header of a compressed body, body.
 type Answer = (&'static str, &'static str, &'static str, Vec<u8>);
-
-fn respond(folder: &Path, target: &str, packed: bool) -> Answer {
-    let Some(path) = file(folder, target) else { return not_found() };
-    let small = if packed { fs::read(small(&path)).ok() } else { None };
-    match (small, fs::read(&path)) {
-        (Some(body), _) => ("200 OK", mime(&path), "Content-Encoding: gzip\r\n", body),
-        (None, Ok(body)) => ("200 OK", mime(&path), "", body),
-        (None, Err(_)) => not_found(),
-    }
-}
 
 fn not_found() -> Answer {
     ("404 Not Found", TEXT, "", b"not found\n".to_vec())
@@ -207,6 +244,22 @@ mod tests {
         assert_eq!(file(folder, "/a%2"), Some(folder.join("a%2")));
         assert_eq!(file(folder, "/a%20b.md?x=1"), Some(folder.join("a b.md")));
         assert_eq!(file(folder, "//etc/passwd"), Some(folder.join("etc/passwd")));
+    }
+
+    #[test]
+    fn a_private_server_answers_only_requests_that_name_this_machine() {
+        let listener = bind(0).unwrap();
+        let address = listener.local_addr().unwrap();
+        assert!(address.ip().is_loopback());
+        thread::spawn(move || serve_private(&listener, &|target| Some(target.into())));
+        let ask = |host: &str| {
+            let (mut stream, mut answer) = (TcpStream::connect(address).unwrap(), String::new());
+            write!(stream, "GET /a.js HTTP/1.1\r\nHost: {host}\r\n\r\n").unwrap();
+            stream.read_to_string(&mut answer).unwrap();
+            answer
+        };
+        assert!(ask("localhost:8080").ends_with("\r\n\r\na.js"));
+        assert!(ask("localhost.example.org:8080").starts_with("HTTP/1.1 404"));
     }
 
     #[test]

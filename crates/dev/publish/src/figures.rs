@@ -2,11 +2,12 @@
 //! `film` makes the READMEs' moving pictures, and `walk` plays all lessons. Nothing fails for being
 //! slow.
 
+use std::env::consts::EXE_EXTENSION;
 use std::fs;
 use std::process::Command;
 
 use anyhow::Result;
-use xtask::common::{cargo, run, say};
+use xtask::common::{cargo, run, say, target_dir};
 use xtask::{flags, folder, page, setup};
 
 use crate::{dist, size};
@@ -22,7 +23,9 @@ pub(crate) fn figures() -> Result<()> {
     }
     folder::copy(&page::scratch(), &packed, &|_| true)?;
     server::pack(&packed)?;
-    run(figures.env("ENXAME_PACKED", packed))
+    run(cargo().args(["build", "--profile=speed", "--package=enxame-runner", "--bin=enxame"]))?;
+    let program = target_dir().join("speed/enxame").with_extension(EXE_EXTENSION);
+    run(figures.env("ENXAME_PACKED", packed).env("ENXAME_PROGRAM", program))
 }
 
 /// `cargo xtask film`

@@ -3,6 +3,7 @@
 
 mod init;
 mod page;
+mod preview;
 
 pub use init::Init;
 
@@ -37,8 +38,8 @@ const LAST_PACKAGE: &str = "scorm.zip";
 pub struct OwnSite {
     #[arg(default_value = COURSE, help = say!("enxame.help.site.course"))]
     course: PathBuf,
-    #[arg(long, default_value = page::ARCHIVE, help = say!("enxame.help.site.page"))]
-    page: PathBuf,
+    #[arg(long, help = say!("enxame.help.site.page"))]
+    page: Option<PathBuf>,
     #[arg(short, long, default_value = "site", help = say!("enxame.help.site.output"))]
     output: PathBuf,
     #[arg(long, help = say!("enxame.help.force"))]
@@ -54,18 +55,16 @@ pub struct OwnSite {
 impl OwnSite {
     /// Writes the site unless a lesson fails. Whether it did.
     pub(crate) fn run(self, out: &mut impl Write) -> Result<bool> {
-        let page = Page::open(&self.page)?;
+        let page = Page::find(self.page.as_deref())?;
+        if self.serve {
+            return preview::run(out, &self, page);
+        }
         let source = Source::of_course(&self.course)?;
         let Some(students) = source.proven(out, self.format, &page)? else { return Ok(false) };
         let files = page.with_course(&students, Host::Web)?;
         replace_site(&self.output, &files, Replace::of_flag(self.force))?;
         let mut told = std::io::stderr();
         writeln!(told, "{}", say!("enxame.site.written", folder = self.output.display()))?;
-        if self.serve {
-            let listener = server::bind(self.port)?;
-            writeln!(told, "{}", say!("enxame.site.served", address = listener.local_addr()?))?;
-            server::serve(&listener, &self.output, "/");
-        }
         Ok(true)
     }
 }
@@ -77,8 +76,8 @@ pub struct Scorm {
     source: Option<PathBuf>,
     #[arg(long, help = say!("enxame.help.scorm.route"))]
     route: Option<String>,
-    #[arg(long, default_value = page::ARCHIVE, help = say!("enxame.help.site.page"))]
-    page: PathBuf,
+    #[arg(long, help = say!("enxame.help.site.page"))]
+    page: Option<PathBuf>,
     #[arg(short, long, help = say!("enxame.help.scorm.output"))]
     output: Option<PathBuf>,
     #[arg(long, help = say!("enxame.help.force"))]
@@ -88,7 +87,7 @@ pub struct Scorm {
 impl Scorm {
     /// Writes the package unless a lesson fails. Whether it did.
     pub(crate) fn run(self, out: &mut impl Write) -> Result<bool> {
-        let page = Page::open(&self.page)?;
+        let page = Page::find(self.page.as_deref())?;
         let source = match &self.source {
             Some(path) if path.is_dir() || course_file::is_course(path) => Source::of_course(path)?,
             Some(path) => Source::of_lesson(path)?,
@@ -152,7 +151,8 @@ impl Source {
         let (course, _) = Course::read(FILE, &own.course, &|_| true);
         let listed = course.lessons().chain(course.routes.iter().flat_map(Route::files));
         let (mut paths, mut names) = (vec![file.clone()], BTreeSet::new());
-        for lesson in listed.collect::<BTreeSet<_>>() {
+        let mut seen = BTreeSet::new();
+        for lesson in listed.filter(|lesson| seen.insert(*lesson)) {
             let (path, name) = (file.with_file_name(from_link(lesson)), file_name(lesson));
             // A bundle knows no folders, so one of two such lessons would stand for both.
             ensure!(names.insert(name.clone()), say!("enxame.site.same-name", name));
@@ -210,7 +210,7 @@ fn earlier_files(folder: &Path) -> Result<BTreeSet<PathBuf>> {
     }
     let earlier = fs::read(folder.join(site::LIST)).ok().and_then(|list| Site::read(&list).ok());
     let earlier = earlier.with_context(|| say!("enxame.site.taken", folder = folder.display()))?;
-    Ok(earlier.files.iter().map(|path| folder.join(path)).collect())
+    Ok(earlier.paths().map(|path| folder.join(path)).collect())
 }
 
 fn write(folder: &Path, files: &Files) -> Result<()> {

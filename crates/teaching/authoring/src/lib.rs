@@ -14,6 +14,7 @@
 //! | `printout` | a lesson | a printable form: [`markdown`], [`html`]; or as [`pages`] |
 //! | [`identity`] | two texts | whether they are versions of one lesson |
 //! | [`name_collision`] | a lesson that is named like one of ours | whether it is another lesson |
+//! | [`preview`] | a lesson and a step | a work that stands at that step |
 //! | [`publish`] | a course's file and its lessons | what students get of them |
 //! | [`site`], [`scorm`] | the page's files and a course | a site, or a SCORM package |
 //! | [`archive`] | a `.zip` | its files, and back |
@@ -34,6 +35,7 @@ mod import;
 pub mod lint;
 pub mod name_collision;
 mod page_commands;
+pub mod preview;
 pub mod printout;
 pub mod publish;
 pub mod readiness;

@@ -29,6 +29,7 @@ mod kept;
 mod keys;
 mod languages;
 mod links;
+mod live_preview;
 mod looked_at;
 mod measured;
 mod menus;

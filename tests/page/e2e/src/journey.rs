@@ -132,6 +132,14 @@ impl Journey {
         let listener = server::bind(ANY_PORT)?;
         let address = format!("http://127.0.0.1:{}/", listener.local_addr()?.port());
         thread::spawn(move || server::serve(&listener, &folder, "/"));
+        self.open_address(&address)
+    }
+
+    /// Opens a page that another server has.
+    ///
+    /// # Errors
+    /// When it does not load.
+    pub fn open_address(&self, address: &str) -> Result<()> {
         self.load("url", &json!({ "url": address }))
     }
 

@@ -16,6 +16,7 @@ mod journey;
 pub mod kept;
 pub mod key;
 mod listening;
+pub mod live_preview;
 mod marionette;
 pub mod measure;
 pub mod scorm;

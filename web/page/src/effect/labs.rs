@@ -425,6 +425,10 @@ impl Effects {
         if let Some(text) = lessons::embedded(slot.file(), Language::reader()) {
             return self.start_anew(slot, text.to_owned());
         }
+        if !lessons::is_carried(slot.file()) {
+            let file = slot.file().to_owned();
+            return self.out.push(Action::Notice(Notice::UnknownLesson { file }));
+        }
         fetch::bring(&slot, Language::reader(), None, &self.dispatch);
         self.fetching = Some(slot.clone());
         self.anew = Some(slot);
@@ -446,6 +450,13 @@ impl Effects {
 
     fn fetch(&mut self, slot: &Slot) {
         self.fetching = Some(slot.clone());
+        if !lessons::is_carried(slot.file()) {
+            // A work that holds its own text needs nothing of the host.
+            let own = self.head_of(slot).and_then(|head| head.text);
+            let text =
+                own.ok_or_else(|| Notice::UnknownLesson { file: slot.file().to_owned() }.into());
+            return self.out.push(Action::labs(LabCommand::Came(slot.clone(), text)));
+        }
         match lessons::former(slot, self.brought_head(slot)) {
             Some(wanted) => fetch::bring_former(slot, wanted, &self.dispatch),
             None => {
@@ -456,14 +467,14 @@ impl Effects {
     }
 
     /// Opens a lesson that was fetched, unless another lab was wanted meanwhile.
-    pub(super) fn take_fetched(&mut self, slot: Slot, text: Result<String, wire::Notice>) {
+    pub(super) fn take_fetched(&mut self, slot: Slot, text: Result<String, Box<Notice>>) {
         if self.fetching.take_if(|wanted| *wanted == slot).is_none() {
             return;
         }
         match text {
             Ok(text) => self.out.push(Action::Fetched(slot, text)),
             Err(notice) => {
-                self.out.push(Action::Notice(notice.into()));
+                self.out.push(Action::Notice(*notice));
                 self.open_something();
             }
         }

@@ -33,7 +33,7 @@ mod works;
 
 use crate::files::{self, sort_out};
 use crate::platform::worker::{self, Said};
-use crate::platform::{deferred, dom, frame, location, report, texts, web_view};
+use crate::platform::{deferred, dom, frame, live_preview, location, report, texts, web_view};
 use crate::shared::{
     Destination, Effect, Intent, LabCommand, Menu, Mode, Notice, Reopen, WorkCommand,
 };
@@ -124,6 +124,10 @@ impl Effects {
             dispatch.reform(|bytes| Action::Heard(Said::now(bytes))),
             dispatch.reform(|status| Action::Simulator(Said::now(status))),
         );
+        live_preview::listen(dispatch.reform(|text: String| match Work::from_text(&text) {
+            Ok(work) => Action::labs(LabCommand::OpenAsSent(work.into())),
+            Err(error) => Action::Notice(Notice::plain(error.to_string())),
+        }));
         let mut effects = Self {
             link: Link::new(worker::send),
             // The simulator begins in a lab without machines.
@@ -249,6 +253,12 @@ impl Effects {
             Effect::Go(place) => self.go(place),
             Effect::Labs(order) => self.keep(order),
             Effect::WorkCommand(order) => self.look_after(order),
+            // The preview has played the solutions, so its work must not reach a teacher.
+            Effect::Workbench(ToWorker::Share(_) | ToWorker::ShareSight(_) | ToWorker::Outside)
+                if live_preview::is_open() =>
+            {
+                self.out.push(Action::Notice(Notice::plain(say!("page.preview-keeps-nothing"))));
+            }
             // Handing in must not wait for a lab that does not open.
             Effect::Workbench(ToWorker::Share(Form::All(student, purpose)))
                 if !self.link.is_ready() =>

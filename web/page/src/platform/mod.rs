@@ -7,6 +7,7 @@ pub(crate) mod dom;
 pub(crate) mod focus;
 pub(crate) mod frame;
 pub(crate) mod later;
+pub(crate) mod live_preview;
 pub(crate) mod location;
 pub(crate) mod offline;
 pub(crate) mod on_map;

@@ -117,7 +117,7 @@ pub(crate) enum LabCommand {
         beside: Vec<Read>,
     },
     /// The text of one of our lessons has come for a slot, or the reason why it has not.
-    Came(Slot, Result<String, wire::Notice>),
+    Came(Slot, Result<String, Box<super::Notice>>),
     /// One work from a link or a file, to be looked at.
     OpenWork(String),
     /// Such a work once more, beside the copy that its reader has changed.

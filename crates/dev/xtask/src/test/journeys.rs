@@ -14,7 +14,7 @@ use crate::{page, setup};
 
 /// The journeys of every run: keys, the mouse, a phone, links, kept work, a teacher's tools, and
 /// the page's safety. A journey that found a fault of the page only in `--all` joins them.
-const MAIN: [&str; 18] = [
+const MAIN: [&str; 19] = [
     "first_lesson::",
     "deployed_by_mouse",
     "a_crashing_service_shows_its_cause",
@@ -33,6 +33,7 @@ const MAIN: [&str; 18] = [
     "a_step_is_played_without_a_mouse",
     "each_mistake_in_the_guided_tour",
     "a_phones_first_visit",
+    NEED_PROGRAM,
 ];
 
 /// The most journeys of changed files that a run adds.
@@ -63,6 +64,9 @@ const NEED_PUBLISHED: [&str; 18] = [
 
 /// The journeys whose course MkDocs builds.
 const NEED_MKDOCS: &str = "course::";
+
+/// The journeys that start `enxame`.
+const NEED_PROGRAM: &str = "live_preview::";
 
 /// Journeys that `--all` makes in Firefox too: those that need none of Chromium's own tools, and
 /// show the most of the page.
@@ -109,6 +113,9 @@ pub(super) fn chromium(run: &Run) -> Result<Done> {
     command.env("ENXAME_AXE", setup::axe()?).env("ENXAME_SCORM", setup::scorm()?);
     if names.iter().any(|name| name.starts_with(NEED_MKDOCS)) {
         command.env("ENXAME_PYTHON", setup::python()?);
+    }
+    if names.iter().any(|name| name.starts_with(NEED_PROGRAM)) {
+        command.env("ENXAME_PROGRAM", run.command("enxame")?.get_program());
     }
     play(run, "journeys", command.args(names))
 }

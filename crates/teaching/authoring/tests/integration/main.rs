@@ -3,5 +3,6 @@
 mod edition;
 mod hiding;
 mod recorder;
+mod spelling;
 mod validation;
 mod verdicts;

@@ -5,9 +5,11 @@
 use anyhow::{Context, Result};
 use e2e::Journey;
 use e2e::key::{CONTROL, ENTER};
+use e2e::live_preview::{LivePreview, lesson_of};
 use serde_json::{Value, json};
 use std::env;
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 
 /// Remembers when there is a field to type into, milliseconds after the page was asked for.
 const READY: &str = "new MutationObserver((_, watch) => { \
@@ -97,6 +99,7 @@ const UNTIL_SHOWN: &str = "return (async () => { const took = []; \
     return took; })()";
 
 fn main() -> Result<()> {
+    say("a save to its step in the live preview", &saves_to_steps()?, "2000 ms");
     under_traffic()?;
     let journey = Journey::start()?;
     let ours = ready(&journey)?;
@@ -166,6 +169,25 @@ fn main() -> Result<()> {
     journey.click("[data-past-notice] [data-do]")?;
     say("undo", &figures(&journey, UNTIL_SHOWN, &json!(["[data-undo]"]))?, "");
     Ok(())
+}
+
+/// Edits each step of a lesson of eight, from the last to the first.
+fn saves_to_steps() -> Result<Vec<f64>> {
+    let mut lesson = lesson_of(8);
+    let preview = LivePreview::start(&lesson)?;
+    let journey = Journey::start()?;
+    journey.open_address(&preview.address)?;
+    let mut took = Vec::new();
+    for step in (1..=8).rev() {
+        journey.wait_for_text(".live-preview summary", "Tudo validado")?;
+        let edit = format!("Texto {step}.");
+        lesson = lesson.replace(&format!("Passo {step}."), &edit);
+        let start = Instant::now();
+        preview.save(&lesson)?;
+        journey.wait_for_text("[data-step-state=current]", &edit)?;
+        took.push(start.elapsed().as_secs_f64() * 1000.0);
+    }
+    Ok(took)
 }
 
 /// Nine machines, forty tasks and steady traffic.
