@@ -45,6 +45,7 @@ impl Init {
         }
         super::write(&self.folder, &files)?;
         paths().try_for_each(|path| writeln!(out, "{}", path.display()))?;
+        writeln!(std::io::stderr(), "{}", say!("enxame.init.next"))?;
         if self.repository().is_none() {
             let (file, placeholder) = (self.folder.join(WORKFLOW), NO_REPOSITORY);
             let todo = say!("enxame.init.workflow-needs", file = file.display(), placeholder);

@@ -3,6 +3,7 @@
 use crate::run;
 use anyhow::{Result, ensure};
 use e2e::Journey;
+use e2e::key::ENTER;
 use e2e::live_preview::{LivePreview, lesson_of};
 use serde_json::json;
 use std::fs;
@@ -33,7 +34,7 @@ fn a_good_save_opens_its_step_and_a_broken_one_shows_its_line_until_it_is_repair
     journey.press(".live-preview .steps button")?;
     journey.wait_for_text(OPEN_STEP, "Passo 1.")?;
 
-    run(&journey, "compartilhar", "compartilhar")?;
+    journey.type_into("[data-terminal-input]", &format!("compartilhar{ENTER}"))?;
     journey.wait_for_text("body", "A prévia não guarda")?;
     let kept = "const frame = document.body.appendChild(document.createElement('iframe')); \
         return Promise.all([frame.contentWindow.indexedDB.databases(), \

@@ -130,6 +130,8 @@ fn a_marked_question_is_a_whole_step_and_keeps_its_answers_when_reworded() {
     assert!(ask(&several).several && accepts(&several, "b+c") && !accepts(&several, "b"));
     let unmarked = text.replace("[x]", "[ ]");
     assert_eq!(findings(&unmarked)[0].code, "E115");
+    let explained = text.replace("On node1", "On node1 -> It has no label.");
+    assert_eq!(findings(&explained)[0].code, "E123");
 }
 
 #[test]

@@ -12,7 +12,10 @@ use locale::say;
 pub(super) fn look(lesson: &Lesson, blocks: &[Block<'_>], review: &mut Review) {
     let asks = lesson.steps.iter().flat_map(|step| &step.asks);
     let mut taken: Vec<String> = asks.map(|ask| ask.id.clone()).collect();
-    blocks.iter().for_each(|block| refuse_drawn_mark(block, review));
+    for block in blocks {
+        refuse_drawn_mark(block, review);
+        refuse_messages(block, review);
+    }
     let mut rest = blocks;
     for (index, step) in lesson.steps.iter().enumerate() {
         let end = lesson.steps.get(index + 1).map_or(u32::MAX, |next| next.place.line);
@@ -52,6 +55,18 @@ fn refuse_drawn_mark(block: &Block<'_>, review: &mut Review) {
     let has_drawn_value = choice.value.is_some_and(|value| value.contains('{'));
     if is_variant(block) || has_drawn_value {
         review.tell(line, "E123", say!("advice.drawn-mark"), say!("advice.drawn-mark.help"));
+    }
+}
+
+/// A check line takes a message after `->`. A choice would show it to the student at once.
+fn refuse_messages(block: &Block<'_>, review: &mut Review) {
+    if first_mark(block).is_none() {
+        return;
+    }
+    for (line, choice) in choices::of_block(block.rows.iter().map(|row| (row.number, row.text))) {
+        if choice.text.split('`').step_by(2).any(|prose| prose.contains(" -> ")) {
+            review.tell(line, "E123", say!("advice.choice-message"), say!("advice.choice-message.help"));
+        }
     }
 }
 
