@@ -54,7 +54,7 @@ fn a_lesson_is_written_and_proven_in_the_page() -> Result<()> {
     journey.click(".recipes summary")?;
     journey.click(".recipes button:nth-child(8)")?;
     journey
-        .wait_until("document.querySelector('textarea').value.includes('## 2. Esvazie um nó')")?;
+        .wait_until("document.querySelector('textarea').value.includes('## 3. Esvazie um nó')")?;
     journey.screenshot("recipes", 1366, 650)?;
     journey.click(".recipes button:nth-child(9)")?;
     journey.wait_for_text("[data-notice]", "cluster: 3 managers, 2 workers as node")?;
