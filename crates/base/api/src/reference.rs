@@ -26,15 +26,16 @@ const INVALID: &str = "invalid reference format";
 const LONGEST: usize = 255;
 
 impl Reference {
-    /// Parses what a user typed (`ParseNormalizedNamed`).
+    /// Parses a name that any release accepts (`ParseNormalizedNamed`).
     ///
     /// # Errors
-    /// Docker's text.
+    /// The text of Docker 20.10.
     pub fn parse(text: &str) -> Result<Self, String> {
-        Self::parse_as(Release::V20_10, text).map_err(|error| error.message)
+        Self::parse_as(Release::V20_10, text)
+            .or_else(|error| Self::parse_as(Release::V29, text).map_err(|_| error.message))
     }
 
-    /// Like [`Self::parse`], for those who show the error: 29 names the repository in it.
+    /// Like [`Self::parse`], for the place that first gets a name from a user.
     ///
     /// # Errors
     /// That release's error.
@@ -59,12 +60,14 @@ impl Reference {
         }
         let (name, digest) = rest.split_once('@').map_or((rest, None), |(n, d)| (n, Some(d)));
         let (path, tag) = name.split_once(':').map_or((name, None), |(p, t)| (p, Some(t)));
-        let well_formed = is_host(host)
-            && path.split('/').all(is_component)
+        let well_formed = path.split('/').all(is_component)
             && tag.is_none_or(is_tag)
             && digest.is_none_or(is_digest);
-        if !well_formed {
-            return Err(invalid(INVALID.to_owned()));
+        if !well_formed || !is_host(host) {
+            let has_capitals = host.contains(char::is_uppercase);
+            let fits_lowercase = well_formed && has_capitals && is_component(&host.to_lowercase());
+            let why = if fits_lowercase { "repository name must be lowercase" } else { INVALID };
+            return Err(invalid(why.to_owned()));
         }
         let official = host == DEFAULT_HOST && !path.contains('/');
         let path = if official { format!("library/{path}") } else { path.to_owned() };
@@ -263,7 +266,9 @@ mod tests {
         ] {
             bad(text, INVALID);
         }
-        for text in ["NGINX", "LOCALHOST/Abc", "Abc/abc"] {
+        assert!(Reference::parse_as(Release::V20_10, "Abc/abc").is_err());
+        assert_eq!(Reference::parse_as(Release::V29, "Abc/abc").unwrap().host, "Abc");
+        for text in ["NGINX", "LOCALHOST/Abc", "A_bc/abc"] {
             bad(text, "invalid reference format: repository name must be lowercase");
         }
         let (hex, short) = ("0123456789".repeat(7), "0123456789".repeat(4));

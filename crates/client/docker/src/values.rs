@@ -132,7 +132,7 @@ pub(crate) fn check(release: Release, kind: Kind, text: &str) -> Result<(), Mess
         }
         Kind::Generic => generic(text),
         Kind::Pref => pref(text),
-        Kind::Tag => api::Reference::parse(text).map(drop),
+        Kind::Tag => api::Reference::parse_as(release, text).map(drop).map_err(|it| it.message),
         Kind::Ulimit => crate::service::parse::ulimit(text).map(drop),
         Kind::Port => return crate::service::parse::ports(release, text).map(drop),
         Kind::Mount => match crate::service::parse::mount(release, text) {

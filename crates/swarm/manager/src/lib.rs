@@ -27,6 +27,7 @@ mod store;
 pub mod testing;
 mod trace;
 
+pub use controlapi::invalid_image;
 pub use late_image::LateImage;
 pub use leader::{Bootstrap, Leader, Proposal};
 pub use members::{CANNOT_REMOVE, Member, Members, RaftRequest};

@@ -21,6 +21,7 @@ mod service;
 mod spec;
 
 pub(crate) use node::with_manager_status;
+pub use spec::invalid_image;
 pub(crate) use spec::validate as validate_service;
 
 use crate::store::Draft;

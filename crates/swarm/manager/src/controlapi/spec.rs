@@ -146,6 +146,13 @@ fn templates(container: &ContainerSpec) -> Checked {
     check("hostname failed", &container.hostname)
 }
 
+/// The refusal of a service whose image has no valid name.
+#[must_use]
+pub fn invalid_image(image: &str) -> api::ApiError {
+    let text = format!("ContainerSpec: {image:?} is not a valid repository/tag");
+    api::ApiError::rpc(Code::InvalidArgument, text)
+}
+
 fn container(container: &ContainerSpec) -> Checked {
     templates(container)?;
     let image = &container.image;
@@ -153,7 +160,7 @@ fn container(container: &ContainerSpec) -> Checked {
         return invalid("ContainerSpec: image reference must be provided");
     }
     if Reference::parse(image).is_err() {
-        return invalid(format!("ContainerSpec: {image:?} is not a valid repository/tag"));
+        return Err(invalid_image(image));
     }
     let mut targets = BTreeSet::new();
     for mount in &container.mounts {

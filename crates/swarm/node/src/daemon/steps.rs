@@ -105,7 +105,9 @@ pub(crate) fn next(release: Release, call: &SwarmCall, active: bool, own: Option
         | Request::NodeInspect { .. }
         | Request::NodeUpdate { .. }
         | Request::NodeRemove { .. } => node(release, &call.request, learned),
-        Request::ServiceCreate { .. } | Request::ServiceUpdate { .. } => write_service(call),
+        Request::ServiceCreate { .. } | Request::ServiceUpdate { .. } => {
+            write_service(release, call)
+        }
         Request::ServiceList { .. }
         | Request::ServiceInspect { .. }
         | Request::ServiceRemove { .. }
@@ -324,7 +326,7 @@ pub fn service_status<'t>(
     status
 }
 
-fn write_service(call: &SwarmCall) -> Step {
+fn write_service(release: Release, call: &SwarmCall) -> Step {
     let learned = &call.learned;
     let (spec, query) = match &call.request {
         Request::ServiceCreate { spec, query_registry }
@@ -333,7 +335,13 @@ fn write_service(call: &SwarmCall) -> Step {
     };
     let mut spec = spec.clone();
     let mut warnings = Vec::new();
-    let wanted = Reference::parse(&spec.task.container.image).ok();
+    let image = &spec.task.container.image;
+    let wanted = Reference::parse_as(release, image).ok();
+    // Which capitals are allowed depends on the release, which the manager does not know.
+    if wanted.is_none() && Reference::parse(&image.to_lowercase()).is_ok() {
+        let kind = Some(Box::new(api::ErrorKind::UppercaseRepository(image.clone())));
+        return Err(ApiError { kind, ..manager::invalid_image(image) });
+    }
     // An image without a tag gets the default one, also in the warning and in the spec (docker's
     // client library, `imageWithTagString`).
     let wanted = wanted.map(Reference::with_default_tag);

@@ -147,7 +147,7 @@ fn definition(
     now: Timestamp,
 ) -> Result<Dockerfile, Complaint> {
     for tag in &options.tags {
-        if Reference::parse(tag)?.digest.is_some() {
+        if Reference::parse_as(release, tag).map_err(|it| it.message)?.digest.is_some() {
             return Err("build tag cannot contain a digest".into());
         }
     }

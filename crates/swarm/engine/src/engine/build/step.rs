@@ -173,7 +173,9 @@ impl Engine {
             }
             Err(why) if build.current.pulled => Err(why.into()),
             Ok(_) | Err(_) => {
-                let reference = Reference::parse(name)?.with_default_tag();
+                let reference =
+                    Reference::parse_as(self.release(), name).map_err(|it| it.message)?;
+                let reference = reference.with_default_tag();
                 if reference.familiar_name() == "scratch" {
                     return Err("'scratch' is a reserved name".into());
                 }
