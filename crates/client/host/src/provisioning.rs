@@ -82,9 +82,16 @@ pub(crate) fn prepare(system: &mut System<'_>, exec: &sh::Exec, args: &[&str]) -
 fn machines_are_there(system: &System<'_>, name: &str, args: &[&str]) -> Start {
     let machines: Vec<&str> = system.lab().machines().map(|(_, name)| name).collect();
     // A copy names its machine as in `node1:/tmp`.
-    let mut hosts = args.iter().filter_map(|word| word.split(':').next());
-    let named = hosts.find(|host| machines.contains(host));
-    let other = named.or(machines.last().copied()).unwrap_or_default();
+    let hosts = args.iter().skip(1).filter(|word| !word.starts_with('-'));
+    let mut hosts = hosts.filter_map(|word| word.split(':').next());
+    let found = match args.first() {
+        Some(&"scp" | &"transfer" | &"upload") => hosts.find(|host| machines.contains(host)),
+        _ => hosts.next().and_then(|host| machine_for(system.lab(), host)),
+    };
+    let other = match found {
+        Some(machine) => api::Words::Typed(machine.to_owned()),
+        None => api::note!("note.host.some-machine").into(),
+    };
     let instead = match args.first().copied().unwrap_or_default() {
         "ssh" | "shell" | "exec" | "env" => {
             api::note!("note.host.enter", other)
@@ -97,6 +104,17 @@ fn machines_are_there(system: &System<'_>, name: &str, args: &[&str]) -> Start {
         _ => api::note!("note.host.exist", machines = machines.join(", ")),
     };
     refused(api::not_modelled_but(name, instead), 1)
+}
+
+/// The lab's machine for a tutorial's: the one of its name, or else of its role and number.
+fn machine_for<'a>(lab: &'a lab::Lab, host: &str) -> Option<&'a str> {
+    let view = lab.view();
+    let has_role =
+        ["manag", "master", "gerente", "work", "trab"].iter().any(|it| host.contains(it));
+    let is_first = has_role && !host.ends_with(|c: char| c.is_ascii_digit());
+    let same = view.machines.iter().find(|machine| machine.name == host);
+    let first = view.machines_like(host).first().filter(|_| is_first);
+    Some(&same.or_else(|| view.numbered_like(host)).or(first)?.name)
 }
 
 fn htpasswd(system: &mut System<'_>, exec: &sh::Exec) -> Start {

@@ -27,6 +27,22 @@ pub struct View {
 }
 
 impl View {
+    /// The machines that a tutorial's host may stand for, by the role in its name.
+    #[must_use]
+    pub fn machines_like(&self, host: &str) -> &[Rc<MachineView>] {
+        let is_worker = ["work", "trab"].iter().any(|word| host.contains(word));
+        let managers = self.machines.iter().filter(|it| it.role == Some(api::NodeRole::Manager));
+        let first = if is_worker { managers.count().max(1) } else { 0 };
+        self.machines.get(first..).unwrap_or_default()
+    }
+
+    /// The one among those that has the number at the end of the host's name.
+    #[must_use]
+    pub fn numbered_like(&self, host: &str) -> Option<&Rc<MachineView>> {
+        let number: usize = host.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
+        self.machines_like(host).get(number.checked_sub(1)?)
+    }
+
     /// The machines of a lab that is still to be made: on, in no swarm. For those who have no
     /// lab yet.
     #[must_use]

@@ -193,15 +193,15 @@ impl Translator {
         if let Some(known) = self.hosts.get(&name) {
             return Some(known.clone());
         }
-        let all = &workbench.view().machines;
-        let works = ["work", "trab"].iter().any(|word| name.contains(word));
-        let managers = all.iter().filter(|m| m.role == Some(NodeRole::Manager)).count();
-        let fit = all.iter().skip(if works { managers.max(1) } else { 0 }).map(|m| &m.name);
-        let free = |machine: &&String| !self.hosts.values().any(|taken| taken == *machine);
-        let number = name.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse::<usize>().ok();
-        let numbered = number.and_then(|n| fit.clone().nth(n.checked_sub(1)?)).filter(free);
-        let same = all.iter().map(|m| &m.name).find(|ours| **ours == name);
-        let ours = same.or(numbered).or_else(|| fit.clone().find(free))?.clone();
+        let view = workbench.view();
+        let free = |machine: &&support::Rc<lab::MachineView>| {
+            !self.hosts.values().any(|it| *it == machine.name)
+        };
+        let same = view.machines.iter().find(|machine| machine.name == name);
+        let ours = same
+            .or_else(|| view.numbered_like(&name).filter(free))
+            .or_else(|| view.machines_like(&name).iter().find(free));
+        let ours = ours?.name.clone();
         self.hosts.insert(name, ours.clone());
         Some(ours)
     }

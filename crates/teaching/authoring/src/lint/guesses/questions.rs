@@ -65,7 +65,12 @@ fn refuse_messages(block: &Block<'_>, review: &mut Review) {
     }
     for (line, choice) in choices::of_block(block.rows.iter().map(|row| (row.number, row.text))) {
         if choice.text.split('`').step_by(2).any(|prose| prose.contains(" -> ")) {
-            review.tell(line, "E123", say!("advice.choice-message"), say!("advice.choice-message.help"));
+            review.tell(
+                line,
+                "E123",
+                say!("advice.choice-message"),
+                say!("advice.choice-message.help"),
+            );
         }
     }
 }
