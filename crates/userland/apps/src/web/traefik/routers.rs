@@ -9,6 +9,8 @@ use super::values;
 use crate::program::Cx;
 use api::Complaint;
 
+const METRICS: &str = "metrics.prometheus";
+
 /// The priority of Traefik's own routers, which is above that of any label.
 const OWN_PRIORITY: i64 = i64::MAX - 1;
 
@@ -74,7 +76,7 @@ pub(super) fn entries(major: Major, settings: &Keys) -> Result<Vec<Entry>, Compl
     let pings_there = settings.has("ping")
         && settings.get_or("ping.entrypoint", OWN_ENTRY) == OWN_ENTRY
         && !settings.is("ping.manualrouting", false);
-    let is_wanted = shows_api(major, settings) || pings_there || settings.has("metrics.prometheus");
+    let is_wanted = shows_api(major, settings) || pings_there || settings.has(METRICS);
     if is_wanted && members.iter().all(|(name, _)| name != OWN_ENTRY) {
         members.push((OWN_ENTRY.to_owned(), at(":8080")));
     }
@@ -170,6 +172,10 @@ impl Builder<'_, '_> {
         if settings.has("ping") && !settings.is("ping.manualrouting", false) {
             let entry = settings.get_or("ping.entrypoint", OWN_ENTRY);
             self.declare("ping", entry, "PathPrefix(`/ping`)", "ping", i64::MAX);
+        }
+        if settings.has(METRICS) && !settings.is("metrics.prometheus.manualrouting", false) {
+            let entry = settings.get_or("metrics.prometheus.entrypoint", OWN_ENTRY);
+            self.declare("prometheus", entry, "PathPrefix(`/metrics`)", "prometheus", i64::MAX);
         }
         for entry in self.entries {
             let keys = entry.keys.below("http.redirections.entrypoint");
@@ -290,7 +296,7 @@ impl Builder<'_, '_> {
         let (keys, name) = (&router.keys, &router.name);
         let service = qualified(keys.get("service"), name);
         if let Some(group) = service.strip_suffix("@internal") {
-            let group = group.replace("dashboard", "api");
+            let group = group.replace("dashboard", "api").replace("prometheus", METRICS);
             if group != "noop"
                 && !self.settings.has(&group)
                 && !shows_api(self.major, self.settings)
