@@ -78,9 +78,7 @@ impl Workbench {
             Names::Stacks => swarm
                 .into_iter()
                 .flat_map(|s| &s.services)
-                .filter_map(|s| {
-                    s.service.spec.annotations.labels.get("com.docker.stack.namespace").cloned()
-                })
+                .filter_map(|s| s.service.spec.annotations.labels.get(docker::STACK_LABEL).cloned())
                 .collect(),
             Names::Secrets => swarm
                 .into_iter()

@@ -52,6 +52,7 @@ pub mod workbench;
 pub use block::{Block, Line, TerminalView};
 pub use browser::Browse;
 pub use deployments::{Deployment, RefusedDeployment};
+pub use docker::STACK_LABEL;
 pub use docker::StackFile;
 pub use editor_program::CARET;
 pub use finished::{Finished, FinishedLine, MachineFile, WorkbenchEvent};

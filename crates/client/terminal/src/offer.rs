@@ -18,6 +18,8 @@ const MAX: usize = 64;
 pub struct Offer {
     /// The unknown images.
     pub images: Vec<String>,
+    /// The known images whose names some of those nearly have.
+    pub meant: Vec<String>,
     /// The repositories and files that have not been fetched.
     pub sources: Vec<Source>,
     /// What the line needs once they are there.
@@ -52,8 +54,12 @@ impl Offer {
 
     /// The note about the images. That about a source comes from the program which asked for it.
     pub(crate) fn note(&self) -> Option<Note> {
+        let meant = self.meant.join(", ");
         match &self.images[..] {
             [] => None,
+            images if !meant.is_empty() => {
+                Some(api::note!("note.offer.mistyped", images = images.join(", "), meant))
+            }
             [image] => Some(api::note!("note.offer.image", image)),
             images => Some(api::note!("note.offer.images", images = images.join(", "))),
         }
@@ -66,9 +72,10 @@ impl Offer {
         self.after = AfterOffer::Repeat;
     }
 
-    fn add_image(&mut self, image: &String, after: AfterOffer) {
+    fn add_image(&mut self, image: &String, meant: Option<String>, after: AfterOffer) {
         if self.images.len() < MAX && !self.images.contains(image) {
             self.images.push(image.clone());
+            self.meant.extend(meant);
         }
         self.after = self.after.max(after);
     }
@@ -105,7 +112,8 @@ impl Workbench {
         for image in
             images.iter().filter(|image| lab.config().offers_stand_ins && is_unknown(lab, image))
         {
-            terminal.annotate(lab.now(), |block| block.offer.add_image(image, after));
+            let meant = Reference::parse(image).ok().and_then(|image| lab.meant_image(&image));
+            terminal.annotate(lab.now(), |block| block.offer.add_image(image, meant, after));
         }
     }
 

@@ -111,6 +111,13 @@ impl Lab {
             || self.catalog.fetch(reference) == FetchReply::Pushed
     }
 
+    /// The known image that was probably meant by an unknown one.
+    #[must_use]
+    pub fn meant_image(&self, reference: &Reference) -> Option<String> {
+        let meant = || engine::registry::meant_image(self.config().release, reference);
+        self.is_unknown_image(reference).then(meant)?
+    }
+
     /// Whether an image may exist outside, and only the lab lacks it. That is not so with one that
     /// was built here, one of a registry on the machines, or a wrong tag of an official image.
     #[must_use]

@@ -17,7 +17,7 @@ pub use api::Reference;
 pub use catalog::Catalog;
 pub(crate) use catalog::LAYER_US;
 pub(crate) use hub::{DEBIAN_GROUPS, search};
-pub use hub::{STAND_IN, has_host as is_public};
+pub use hub::{STAND_IN, has_host as is_public, meant as meant_image};
 pub use image::*;
 pub use limit::{Download, Pulls};
 

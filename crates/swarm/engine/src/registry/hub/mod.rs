@@ -20,12 +20,14 @@ mod stand_in;
 mod tag;
 #[cfg(test)]
 mod tests;
+mod typo;
 
 pub(crate) use files::DEBIAN_GROUPS;
 
 pub(super) use day::{Gone, Lacks, limit};
 pub(super) use recorded::{moved_on, recorded};
 pub(super) use stand_in::StandIns;
+pub use typo::meant;
 
 use super::{ImageData, Reference, made_up};
 use api::Release;
