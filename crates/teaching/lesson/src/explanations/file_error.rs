@@ -40,7 +40,9 @@ impl FileError {
         named(&command.words).into_iter().find_map(|name| {
             let path = terminal::absolute(folder, &name);
             let text = String::from_utf8(files.read(&path).ok()?).ok()?;
-            let line = numbered(said, message).or_else(|| looked_up(&text, message))?;
+            let line = misplaced(&text, message)
+                .or_else(|| numbered(said, message))
+                .or_else(|| looked_up(&text, message))?;
             let line = line.clamp(1, u32::try_from(text.lines().count()).ok()?.max(1));
             Some(Self {
                 machine: command.machine.clone(),
@@ -77,6 +79,18 @@ fn named(words: &[String]) -> Vec<String> {
     files
 }
 
+/// The line that breaks a block's indentation. Docker 29 names the line before the block's start,
+/// and 20.10 the line before the mistake.
+fn misplaced(text: &str, message: &str) -> Option<u32> {
+    let is_about_block =
+        |error: &str| error.ends_with("expected key") || error.ends_with("indicator");
+    if !is_about_block(message) {
+        return None;
+    }
+    let error = yaml::parse(text.as_bytes(), api::Release::V20_10).err()?.text;
+    Some(numbered("", &error).filter(|_| is_about_block(&error))? + 1)
+}
+
 /// The line that an error names by its number. BuildKit marks it in an excerpt of the file.
 fn numbered(said: &str, message: &str) -> Option<u32> {
     let excerpt = said.lines().find_map(|line| line.split_once("| >>>")?.0.trim().parse().ok());
@@ -91,7 +105,10 @@ fn looked_up(text: &str, message: &str) -> Option<u32> {
     let all: Vec<(u32, &str)> = (1..).zip(text.lines()).filter(|(_, it)| is_content(it)).collect();
     let (mut block, mut head) = (all.as_slice(), None);
     for key in path(message) {
-        let Some((line, inner)) = child(block, key) else { break };
+        // The daemon puts the stack's name before a service's.
+        let mut names =
+            [key].into_iter().chain(key.match_indices('_').map(|(at, _)| &key[at + 1..]));
+        let Some((line, inner)) = names.find_map(|name| child(block, name)) else { break };
         (block, head) = (inner, Some(line));
     }
     let has = |line: &str, word: &str| {
@@ -120,7 +137,7 @@ fn path(message: &str) -> Vec<&str> {
     let of_service = || {
         let at = words.iter().position(|word| word.eq_ignore_ascii_case("service"))?;
         // In "port 80 is in use by service web", the mistake is in a service other than `web`.
-        let name = words.get(at + 1).filter(|_| !message.contains("by service"))?;
+        let name = words.get(at + 1).filter(|_| !words[..at].ends_with(&["by"]))?;
         Some(vec!["services", plain(name)])
     };
     let section = || SECTIONS.into_iter().find(|it| words.first() == Some(it)).map(|it| vec![it]);
@@ -199,11 +216,21 @@ volume: {}
             ("Invalid hostPort: 8o", Some(12)),
             ("service web: undefined network \"back\"", Some(14)),
             ("service \"web\" refers to undefined network back: invalid compose project", Some(14)),
+            (
+                "failed to create service a_web: port '80' is already in use by service 'a_db'",
+                Some(9),
+            ),
             ("services must be a mapping", Some(2)),
             ("this node is not a swarm manager. Use \"docker swarm init\" and try again", None),
         ] {
             assert_eq!(looked_up(FILE, message), line, "{message}");
         }
+    }
+
+    #[test]
+    fn a_wrong_indentation_is_found_at_its_own_line() {
+        let text = "services:\n  web:\n    image: nginx\n   ports: [80]\n";
+        assert_eq!(misplaced(text, "yaml: line 1: did not find expected key"), Some(4));
     }
 
     #[test]
