@@ -7,7 +7,7 @@ use crate::trials::traffic::Address;
 use api::{PortConfig, Protocol, PublishMode, SECOND_US};
 use lab::os::tls::Hello;
 use lab::os::{HttpRequest, HttpResponse};
-use lab::request_trace::{Cause, RequestTrace, Station};
+use lab::request_trace::{Asked, Cause, RequestTrace, Station};
 use lab::{HttpOutcome, HttpReply, RequestId};
 use terminal::Workbench;
 use terminal::sh::quote;
@@ -29,6 +29,8 @@ pub(crate) struct Endpoint {
     pub(crate) obstacle: Option<Cause>,
     /// The failed call that a server made in order to answer that probe.
     pub(crate) failed_call: Option<FailedCall>,
+    /// The last server that the probe reached, if it was answered badly.
+    pub(super) last_server: Option<LastServer>,
     is_secure: bool,
     /// The request's host name. If it is empty, the request names the machine.
     host: String,
@@ -44,6 +46,33 @@ pub(crate) struct FailedCall {
     pub(crate) host: String,
     pub(crate) port: u16,
     pub(crate) cause: Cause,
+}
+
+/// The service at which a failing chain of requests ends, as the probe has left it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct LastServer {
+    pub(super) service: String,
+    /// The lines that it logged meanwhile.
+    pub(super) log: Vec<String>,
+    pub(super) refused_at_home: Option<(String, u16)>,
+}
+
+impl LastServer {
+    /// `before` is the lab in which nothing has been probed.
+    fn of(trace: &RequestTrace, before: &Testbed, after: &Testbed) -> Option<Self> {
+        let call = trace.culprit()?;
+        let has_answered = matches!(call.cause()?, Cause::ServerError(_) | Cause::HungUp);
+        let party = if has_answered { call.last_station() } else { &call.caller }.party()?;
+        let container = party.container?;
+        let [before, after] = [before, after].map(|it| it.workbench.lab().at(party.machine));
+        let (earlier, engine) = (before?.engine().log_of(container).len(), after?.engine());
+        let lines = engine.log_of(container);
+        Some(Self {
+            service: party.service.clone()?,
+            log: lines.iter().skip(earlier).map(|line| line.text.trim().to_owned()).collect(),
+            refused_at_home: engine.refused_at_home(container).cloned(),
+        })
+    }
 }
 
 impl FailedCall {
@@ -199,6 +228,7 @@ fn ports(testbed: &Testbed, service: &str) -> Vec<Endpoint> {
         fits_rule: true,
         obstacle: None,
         failed_call: None,
+        last_server: None,
         is_secure: false,
         host: String::new(),
         port: port.published_port,
@@ -255,6 +285,12 @@ struct Probe {
 }
 
 impl Probe {
+    fn send(testbed: &mut Testbed, service: usize, endpoint: Endpoint) -> Self {
+        let machine = endpoint.only_at.as_ref().unwrap_or(&testbed.machines[0]);
+        let request = endpoint.send(&mut testbed.workbench, machine);
+        Self { service, endpoint, request, reply: None }
+    }
+
     fn result(&self) -> ProbeResult {
         self.reply.as_ref().map_or(ProbeResult::Silent, |reply| self.endpoint.judge(reply))
     }
@@ -268,26 +304,53 @@ impl Probe {
         result
     }
 
-    fn outcome(&self, testbed: &Testbed) -> (Endpoint, ProbeResult) {
+    fn outcome(&self, before: &Testbed, testbed: &Testbed) -> (Endpoint, ProbeResult) {
         let ended = self.reply.as_ref().and_then(|reply| reply.trace.as_ref());
         let trace = ended.or_else(|| testbed.workbench.lab().request_trace(self.request));
         let obstacle = trace.and_then(|trace| self.endpoint.obstacle_in(trace));
         let failed_call = trace.and_then(|trace| FailedCall::of(trace));
-        (Endpoint { obstacle, failed_call, ..self.endpoint.clone() }, self.result())
+        let last_server = trace.and_then(|trace| LastServer::of(trace, before, testbed));
+        (Endpoint { obstacle, failed_call, last_server, ..self.endpoint.clone() }, self.result())
     }
 }
 
-/// Probes all endpoints at once on a copy of the lab, and returns the best one of each service.
-pub(super) fn find(testbed: &Testbed, services: &[&str]) -> Vec<Option<(Endpoint, ProbeResult)>> {
-    let mut testbed = testbed.clone();
+/// Probes all endpoints at once on a copy of the lab, and returns the best one of each service. A
+/// service that answers well is then asked for the paths of the requests that have `failed`.
+pub(super) fn find(
+    before: &Testbed,
+    services: &[&str],
+    failed: &[Asked],
+) -> Vec<Option<(Endpoint, ProbeResult)>> {
+    let mut testbed = before.clone();
     let mut probes = send_probes(&mut testbed, services);
     await_replies(&mut probes, &mut testbed.workbench);
     let mut best = Vec::new();
     for service in 0..services.len() {
-        let own = probes.iter().filter(|probe| probe.service == service);
-        best.push(own.min_by_key(|probe| probe.rank()).map(|probe| probe.outcome(&testbed)));
+        let own = || probes.iter().filter(|probe| probe.service == service);
+        let answered = own().filter(|probe| probe.result() == ProbeResult::Answered);
+        let mut repeated = answered.filter_map(|probe| repeat(before, probe, failed));
+        let first = || Some(own().min_by_key(|probe| probe.rank())?.outcome(before, &testbed));
+        best.push(repeated.next().or_else(first));
     }
     best
+}
+
+/// The first of these requests to a probe's address that gets an error. Each has a copy of the lab
+/// to itself, because a path may end its server.
+fn repeat(before: &Testbed, good: &Probe, failed: &[Asked]) -> Option<(Endpoint, ProbeResult)> {
+    let Endpoint { port, path, host, .. } = &good.endpoint;
+    let is_own = |asked: &&Asked| {
+        let is_for_host = host.is_empty() || *host == asked.host || !lab::is_domain(&asked.host);
+        asked.port == *port && asked.path != *path && asked.path.starts_with(path) && is_for_host
+    };
+    failed.iter().filter(is_own).find_map(|asked| {
+        let mut testbed = before.clone();
+        let endpoint = Endpoint { path: asked.path.clone(), ..good.endpoint.clone() };
+        let mut probes = [Probe::send(&mut testbed, good.service, endpoint)];
+        await_replies(&mut probes, &mut testbed.workbench);
+        let is_error = matches!(probes[0].result(), ProbeResult::Error(_) | ProbeResult::Silent);
+        is_error.then(|| probes[0].outcome(before, &testbed))
+    })
 }
 
 fn send_probes(testbed: &mut Testbed, services: &[&str]) -> Vec<Probe> {
@@ -295,9 +358,7 @@ fn send_probes(testbed: &mut Testbed, services: &[&str]) -> Vec<Probe> {
     let mut probes = Vec::new();
     for (service, name) in services.iter().enumerate() {
         for endpoint in candidates(testbed, &entries, name) {
-            let machine = endpoint.only_at.as_ref().unwrap_or(&testbed.machines[0]);
-            let request = endpoint.send(&mut testbed.workbench, machine);
-            probes.push(Probe { service, endpoint, request, reply: None });
+            probes.push(Probe::send(testbed, service, endpoint));
         }
     }
     probes

@@ -5,7 +5,7 @@
 //! lab itself has the symptom, with the lab's own evidence.
 
 use super::explanation::Case;
-use super::kind::{Explanation, Kind};
+use super::kind::{Explanation, Kind, QUOTED_LINES};
 use super::observation::{self, Observed, Status, Watch};
 use super::source::{Source, Unset, has_word};
 use super::unset::{add_remark, unset_variable};
@@ -14,11 +14,13 @@ use crate::report::cause::Cause;
 use crate::report::quote;
 use crate::trials::testbed::Testbed;
 use api::{LocalNodeState, ServiceSpec, Timestamp, UpdateState};
+use lab::request_trace::{Asked, Scheme};
 use locale::say;
 use terminal::sh::quote;
 use terminal::{Deployment, Workbench};
 
-const QUOTED_LINES: usize = 3;
+/// Each repeated request costs a copy of the lab.
+const MAX_REPEATED: usize = 8;
 
 /// A program's explanation of a missing setting, such as that of PostgreSQL, fits in so many lines.
 const LAST_LINES: usize = 15;
@@ -27,6 +29,8 @@ const LAST_LINES: usize = 15;
 pub struct Examination {
     testbed: Testbed,
     watch: Watch,
+    /// The student's own requests that have failed.
+    failed: Vec<Asked>,
 }
 
 /// The services that will not work unless somebody does something.
@@ -58,6 +62,18 @@ fn copy_of(workbench: &Workbench) -> Testbed {
     Testbed::new(workbench.scratch_copy(), serving.map(|machine| machine.name.clone()).collect())
 }
 
+/// The latest addresses that have given the student no good answer.
+fn failed_requests(workbench: &Workbench) -> Vec<Asked> {
+    let mut all = Vec::new();
+    for trace in workbench.lab().watched_requests().rev() {
+        let has_failed = trace.asked.scheme != Scheme::Tcp && trace.cause().is_some();
+        if has_failed && all.len() < MAX_REPEATED && !all.contains(&trace.asked) {
+            all.push(trace.asked.clone());
+        }
+    }
+    all
+}
+
 impl Examination {
     /// `None` for a lab without a swarm that answers, or without services.
     #[must_use]
@@ -66,7 +82,8 @@ impl Examination {
         let names = services.iter().map(|view| view.service.spec.annotations.name.clone());
         let testbed = copy_of(workbench);
         let has_work = !services.is_empty() && !testbed.machines.is_empty();
-        has_work.then(|| Self { watch: Watch::new(names, workbench.now()), testbed })
+        let failed = failed_requests(workbench);
+        has_work.then(|| Self { watch: Watch::new(names, workbench.now()), testbed, failed })
     }
 
     /// Handles one event of the copy. Returns false once it can be finished.
@@ -78,22 +95,25 @@ impl Examination {
     #[must_use]
     pub fn finish(self) -> Prognosis {
         let testbed = &self.testbed;
-        let observed = self.watch.finish(testbed);
+        let observed = self.watch.finish(testbed, &self.failed);
         let all: Vec<&Observed> = observed.iter().collect();
-        let trouble = |service: &Observed| {
-            Some(Trouble {
-                explanation: Case { testbed, all: &all, service }.explain()?,
-                spec: service.spec.clone(),
-                status: service.status.clone(),
-                log: service.traces.log.clone(),
-                evidence: None,
-            })
-        };
+        let mut troubles: Vec<Trouble> = Vec::new();
+        let case = |service| Case { testbed, all: &all, service };
+        let mut found = Vec::from_iter(observed.iter().filter_map(|it| case(it).blame()));
+        // Several requests may end at one service, which gets the cause that says most.
+        found.sort_by_key(|(_, explanation)| explanation.kind);
+        for (service, explanation) in found {
+            if troubles.iter().all(|trouble| trouble.name() != service.full_name) {
+                let (spec, status) = (service.spec.clone(), service.status.clone());
+                let log = service.traces.log.clone();
+                troubles.push(Trouble { spec, status, explanation, log, evidence: None });
+            }
+        }
         let idle = observed.iter().filter(|service| service.status == Status::Idle);
         Prognosis {
             idle: idle.map(|service| service.full_name.clone()).collect(),
             until: testbed.workbench.now(),
-            troubles: observed.iter().filter_map(trouble).collect(),
+            troubles,
         }
     }
 }
@@ -217,8 +237,8 @@ impl Trouble {
         if !is_shown {
             return None;
         }
-        if let Some(found) = &self.explanation.evidence {
-            return Some(vec![found.clone()]);
+        if !self.explanation.evidence.is_empty() {
+            return Some(self.explanation.evidence.clone());
         }
         let runs = self.status == Status::Runs;
         let traces = observation::traces(present, name, runs).filter(|_| self.has_log());

@@ -1,8 +1,8 @@
 //! Finds the details of a service's trouble in a lab, and words them for a student.
 
 use super::blame::{self, Checker, Gap};
-use super::endpoints::{Endpoint, FailedCall, ProbeResult};
-use super::kind::{Explanation, Kind};
+use super::endpoints::{Endpoint, FailedCall, LastServer, ProbeResult};
+use super::kind::{Explanation, Kind, QUOTED_LINES};
 use super::observation::{self, Observed, Status, health_check, reference};
 use super::{image, limits, peers, trouble};
 use crate::report::cause::Cause;
@@ -28,9 +28,47 @@ pub(super) struct Case<'a> {
     pub(super) service: &'a Observed,
 }
 
-impl Case<'_> {
-    /// `None` for a service that works.
-    pub(super) fn explain(&self) -> Option<Explanation> {
+impl<'a> Case<'a> {
+    /// The service at which this one's trouble begins, with the cause. `None` if it works.
+    pub(super) fn blame(&self) -> Option<(&'a Observed, Explanation)> {
+        let own = self.explain()?;
+        let last = self.endpoint().and_then(|endpoint| endpoint.last_server.as_ref());
+        let Some(last) = last.filter(|_| self.service.answers_badly()) else {
+            return Some((self.service, own));
+        };
+        let (service, mut found) = match self.server_behind(last) {
+            Some(other) if !other.works() => (self.service, waits_for(other)),
+            Some(other) => (other, self.failure_behind(other, last)),
+            None => (self.service, own),
+        };
+        if found.evidence.is_empty() && service.full_name == last.service {
+            found.evidence = quote::last_lines(&last.log, false, QUOTED_LINES);
+        }
+        Some((service, found))
+    }
+
+    /// The last server of a failing request, if that is neither this service nor its proxy.
+    fn server_behind(&self, last: &LastServer) -> Option<&'a Observed> {
+        let is_proxy = self.proxy().is_some_and(|proxy| proxy.full_name == last.service);
+        let other = self.all.iter().copied().find(|other| other.full_name == last.service);
+        other.filter(|other| !is_proxy && other.full_name != self.service.full_name)
+    }
+
+    /// Why this service's request fails at another one, which has no address of its own that fails.
+    fn failure_behind(&self, other: &Observed, last: &LastServer) -> Explanation {
+        let case = Case { service: other, ..*self };
+        let call = self.endpoint().and_then(|endpoint| endpoint.failed_call.as_ref());
+        let found = call
+            .filter(|call| call.caller.as_ref() == Some(&other.full_name))
+            .and_then(|call| case.failed_call(call))
+            .or_else(|| case.call_to_itself(last.refused_at_home.as_ref()))
+            .or_else(|| case.lab_limit(Cause::Errs))
+            .unwrap_or_else(|| Explanation::new(Kind::Unknown, say!("diagnose.unknown.behind")));
+        let url = self.endpoint().map(|endpoint| endpoint.shown(self.testbed)).unwrap_or_default();
+        Explanation { sentence: say!("diagnose.behind", url, sentence = found.sentence), ..found }
+    }
+
+    fn explain(&self) -> Option<Explanation> {
         if matches!(self.service.status, Status::Slow | Status::Fails(..))
             && self.testbed.swarm()?.leader.is_none()
         {
@@ -47,6 +85,9 @@ impl Case<'_> {
         let found = self
             .missing_path()
             .or_else(|| self.failed_peer(cause))
+            .or_else(|| {
+                cause.may_follow_from_peer().then(|| self.call_to_itself(self.refused_at_home()))?
+            })
             .or_else(|| self.lab_limit(cause));
         Some(found.or_else(|| self.details(cause)).unwrap_or_else(|| self.unknown()))
     }
@@ -57,6 +98,13 @@ impl Case<'_> {
 
     fn endpoint(&self) -> Option<&Endpoint> {
         self.service.endpoint.as_ref().map(|(endpoint, _)| endpoint)
+    }
+
+    /// Where the service last called itself in vain, also while it served the probe.
+    fn refused_at_home(&self) -> Option<&(String, u16)> {
+        let last = self.endpoint().and_then(|endpoint| endpoint.last_server.as_ref());
+        let own = last.filter(|last| last.service == self.service.full_name);
+        own.map_or(&self.service.traces.refused_at_home, |last| &last.refused_at_home).as_ref()
     }
 
     /// Whether a host name means a machine, a plain container or the container itself.
@@ -107,7 +155,7 @@ impl Case<'_> {
         let (gap, what) = gaps.into_iter().find(|(gap, _)| blame::could_cause(*gap, &failure))?;
         let mut notes = service.traces.notes.iter();
         let note = notes.find(|note| limits::gap_of(note) == gap);
-        let evidence = note.map(|note| note.worded(&Language::reader().wording()));
+        let evidence = Vec::from_iter(note.map(|note| note.worded(&Language::reader().wording())));
         Some(Explanation { evidence, ..not_modelled(&what) })
     }
 
@@ -139,8 +187,7 @@ impl Case<'_> {
             }
             Cause::Crashes => {
                 let status = failed_task?.status.container.as_ref()?.exit_code;
-                self.call_to_itself()
-                    .or_else(|| plain(Kind::Crashes, say!("diagnose.crashes", status)))
+                plain(Kind::Crashes, say!("diagnose.crashes", status))
             }
             Cause::Ends => plain(Kind::Ends, say!("diagnose.ends")),
             Cause::WrongPort => self.wrong_port(),
@@ -152,10 +199,7 @@ impl Case<'_> {
             Cause::LabelsOutside => plain(Kind::MisplacedLabels, say!("diagnose.misplaced-labels")),
             Cause::WrongNetwork => plain(Kind::WrongProxyNetwork, say!("diagnose.proxy-network")),
             Cause::NotRouted => self.not_routed(),
-            Cause::Errs => {
-                let call = self.endpoint()?.failed_call.as_ref();
-                call.and_then(|call| self.failed_call(call)).or_else(|| self.call_to_itself())
-            }
+            Cause::Errs => self.failed_call(self.endpoint()?.failed_call.as_ref()?),
             _ => None,
         }
     }
@@ -299,6 +343,7 @@ impl Case<'_> {
         let mut said = names.chain([stack_name.as_str()]);
         let evidence = said.find_map(|name| quote::of_proxy(&proxy.traces.log, name, false));
         let sentence = say!("diagnose.not-routed", url);
+        let evidence = Vec::from_iter(evidence);
         Some(Explanation { evidence, ..Explanation::new(Kind::NotRouted, sentence) })
     }
 
@@ -307,19 +352,8 @@ impl Case<'_> {
         let FailedCall { caller, host, port, cause } = call;
         let peer = peers::named(self.all, self.service, host).map(|at| self.all[at]);
         if caller.as_ref() != Some(&self.service.full_name) {
-            // The request has failed further on, or at the proxy's call of this service.
-            let is_behind = |other: &&&Observed| {
-                Some(&other.full_name) == caller.as_ref()
-                    && self.proxy().is_none_or(|proxy| proxy.full_name != other.full_name)
-            };
-            return match self.all.iter().find(is_behind) {
-                Some(other) if !other.works() => Some(waits_for(other)),
-                Some(other) => Self { service: other, ..*self }.failed_call(call).map(|found| {
-                    let (peer, sentence) = (&other.full_name, found.sentence);
-                    Explanation::new(found.kind, say!("diagnose.behind", peer, sentence))
-                }),
-                None => (*cause == Obstacle::LoopbackOnly).then(|| loopback_only(*port)),
-            };
+            // It is the proxy's call of this service, or one further on.
+            return (*cause == Obstacle::LoopbackOnly).then(|| loopback_only(*port));
         }
         Some(match cause {
             Obstacle::LeavesTheLab => not_modelled(host),
@@ -340,20 +374,12 @@ impl Case<'_> {
         })
     }
 
-    /// A trace leaves out a container's requests to itself, so its rules and its calls must tell.
-    fn call_to_itself(&self) -> Option<Explanation> {
-        let mut hosts = Vec::new();
-        for (_, machine, container) in self.testbed.alive(&self.service.full_name) {
-            let routings = self.lab().at(machine.machine)?.engine().routings(container);
-            let servers = routings.into_iter().flat_map(|routing| routing.servers);
-            let unheard = servers.filter(|server| !self.service.listened.contains(&server.port));
-            hosts.extend(unheard.map(|server| server.host));
-        }
-        // A health check calls its own container on purpose.
-        if self.service.traces.state.health.is_none() && self.service.listened.is_empty() {
-            hosts.extend(self.service.traces.sought.iter().cloned());
-        }
-        let host = hosts.into_iter().find(|host| OWN_ADDRESSES.contains(&host.as_str()))?;
+    /// A trace leaves out a container's requests to itself, so the engine's record must tell. A
+    /// port that the service opens later was only not ready.
+    fn call_to_itself(&self, refused: Option<&(String, u16)>) -> Option<Explanation> {
+        let (host, _) = refused.filter(|(host, port)| {
+            OWN_ADDRESSES.contains(&host.as_str()) && !self.service.listened.contains(port)
+        })?;
         Some(Explanation::new(Kind::CallsItself, say!("diagnose.calls-itself", host)).about(host))
     }
 }

@@ -15,6 +15,10 @@ pub(super) fn explain(lab: &Lab, task: &Task) -> Option<Explanation> {
     let reference = Reference::parse(&container.image).ok()?;
     // The client adds the digest, which the student has not written.
     let image = Reference { digest: None, ..reference.clone() }.familiar();
+    if let Some(meant) = lab.meant_image(&reference) {
+        let sentence = say!("diagnose.mistyped-image", image, meant);
+        return Some(Explanation::new(Kind::MistypedImage, sentence).about(image));
+    }
     if lab.is_unknown_image(&reference) && lab.gone_image(&reference).is_none() {
         let sentence = say!("diagnose.unknown-image", image);
         return Some(Explanation::new(Kind::UnknownImage, sentence).about(image));

@@ -20,6 +20,7 @@ pub enum Kind {
     HostPort,
     NoNode,
     NoAddress,
+    MistypedImage,
     MissingImage,
     LocalImage,
     MissingLogin,
@@ -70,6 +71,7 @@ impl Kind {
             Self::HostPort => (&["ports"], text!("diagnose.advice.host-port")),
             Self::NoNode => (&["deploy"], text!("diagnose.advice.no-node")),
             Self::NoAddress => (&["networks"], text!("diagnose.advice.no-address")),
+            Self::MistypedImage => (&["image"], text!("diagnose.advice.mistyped-image")),
             Self::MissingImage => (&["image"], text!("diagnose.advice.missing-image")),
             Self::LocalImage => (&["image"], text!("diagnose.advice.local-image")),
             Self::MissingLogin => (&["image"], text!("diagnose.advice.missing-login")),
@@ -109,6 +111,8 @@ impl Kind {
     }
 }
 
+pub(super) const QUOTED_LINES: usize = 3;
+
 const RESERVATIONS: Keys = &["deploy", "resources", "reservations"];
 
 /// A cause that has been found, before its line and its evidence are looked up.
@@ -118,12 +122,12 @@ pub(super) struct Explanation {
     /// The wrong value, by which its line is found.
     pub(super) value: Option<String>,
     /// What the lab has found out beside the service's own error and log.
-    pub(super) evidence: Option<String>,
+    pub(super) evidence: Vec<String>,
 }
 
 impl Explanation {
     pub(super) const fn new(kind: Kind, sentence: String) -> Self {
-        Self { kind, sentence, value: None, evidence: None }
+        Self { kind, sentence, value: None, evidence: Vec::new() }
     }
 
     pub(super) fn about(self, value: impl ToString) -> Self {
@@ -131,6 +135,6 @@ impl Explanation {
     }
 
     pub(super) fn shown_by(self, evidence: String) -> Self {
-        Self { evidence: Some(evidence), ..self }
+        Self { evidence: vec![evidence], ..self }
     }
 }

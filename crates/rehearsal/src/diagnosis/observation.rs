@@ -10,6 +10,7 @@ use api::{
     TaskState, Timestamp,
 };
 use lab::HealthCheck;
+use lab::request_trace::Asked;
 use std::collections::BTreeSet;
 
 /// How long a task must run to count as started. The lab's failing apps give up sooner.
@@ -49,6 +50,8 @@ pub(crate) struct Traces {
     pub(crate) api_refusal: Option<String>,
     /// The other hosts that it has turned to.
     pub(crate) sought: Vec<String>,
+    /// The host and port of its own at which it last found nobody.
+    pub(crate) refused_at_home: Option<(String, u16)>,
     /// The places of its volumes without a name in which it has written something.
     pub(crate) written: Vec<String>,
     pub(crate) state: ContainerState,
@@ -93,10 +96,11 @@ impl Watch {
             && self.services.iter().any(|(name, _)| !is_settled(testbed, name, waited))
     }
 
-    /// The services in their first order, each with the answer to a request.
-    pub(crate) fn finish(self, testbed: &Testbed) -> Vec<Observed> {
+    /// The services in their first order, each with the answer to a request. `failed` has further
+    /// requests to try.
+    pub(crate) fn finish(self, testbed: &Testbed, failed: &[Asked]) -> Vec<Observed> {
         let names = Vec::from_iter(self.services.iter().map(|(name, _)| name.as_str()));
-        let endpoints = endpoints::find(testbed, &names);
+        let endpoints = endpoints::find(testbed, &names, failed);
         let mut all = Vec::new();
         for ((name, listened), endpoint) in self.services.into_iter().zip(endpoints) {
             let status = status_of(testbed, &name).unwrap_or_else(|| late_status(testbed, &name));
@@ -258,6 +262,7 @@ pub(crate) fn traces(testbed: &Testbed, name: &str, runs: bool) -> Option<Traces
         notes,
         api_refusal: engine.api_refusal_of(container).map(|refusal| refusal.message),
         sought: engine.sought_by(container).to_vec(),
+        refused_at_home: engine.refused_at_home(container).cloned(),
         written: written.map(|(place, _)| place.to_owned()).collect(),
         state: task::container_state(lab, task)?,
     })

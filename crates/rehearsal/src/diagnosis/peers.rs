@@ -2,11 +2,23 @@
 
 use super::observation::{Observed, Status};
 
-/// The place in `all` of the service that a host name means, whether or not a network leads there.
+/// The place in `all` of the service that a host name means to a caller, whether or not a network
+/// leads there. Another stack's short names mean nothing without a network in common.
 pub(crate) fn named(all: &[&Observed], caller: &Observed, host: &str) -> Option<usize> {
     let host = host.strip_prefix("tasks.").unwrap_or(host);
-    let called = (0..all.len()).filter(|at| is_called(all[*at], host));
-    called.max_by_key(|at| share_network(caller, all[*at]))
+    let is_meant = |other: &Observed| {
+        is_called(other, host)
+            && (other.full_name == host
+                || share_network(caller, other)
+                || share_stack(caller, other))
+    };
+    let called = (0..all.len()).filter(|at| is_meant(all[*at]));
+    called.max_by_key(|at| (share_network(caller, all[*at]), share_stack(caller, all[*at])))
+}
+
+fn share_stack(one: &Observed, other: &Observed) -> bool {
+    let [one, other] = [one, other].map(|it| it.spec.annotations.labels.get(terminal::STACK_LABEL));
+    one == other
 }
 
 /// `stack deploy` makes a service's key in the file one of its aliases.

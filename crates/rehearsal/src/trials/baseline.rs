@@ -44,7 +44,7 @@ pub(crate) fn watch(setup: &Setup, mut testbed: Testbed) -> Baseline {
     let mut watch = Watch::new(names, testbed.workbench.now());
     while watch.advance(&mut testbed) {}
     let mut services = Vec::new();
-    for (declared, observed) in setup.services.iter().zip(watch.finish(&testbed)) {
+    for (declared, observed) in setup.services.iter().zip(watch.finish(&testbed, &[])) {
         let has_listened = declared.stand_in.is_none() && !observed.listened.is_empty();
         services.push(Service {
             at: services.len(),

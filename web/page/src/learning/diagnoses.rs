@@ -76,7 +76,7 @@ const fn lesson_about(kind: Kind) -> Option<&'static str> {
         HostPort => "conflito-de-porta.md",
         NoNode => "erro-no-suitable-node.md",
         NoAddress | NoCommonNetwork | UnknownHost => "overlay-e-dns.md",
-        MissingImage | LocalImage | MissingLogin | PullFails => "a-imagem-certa.md",
+        MistypedImage | MissingImage | LocalImage | MissingLogin | PullFails => "a-imagem-certa.md",
         MissingPath => "erro-bind-source-path-does-not-exist.md",
         OldApi => "erro-client-version-is-too-old.md",
         WrongCheckPort | MissingCheckProgram | Unhealthy => "atualizar-sem-derrubar.md",

@@ -8,6 +8,7 @@ use super::OpenLab;
 use crate::host;
 use api::{SECOND_US, ServiceId, Timestamp, Version};
 use lab::SwarmView;
+use lab::request_trace::Asked;
 use lesson::explanations::file_error::FileError;
 use rehearsal::diagnosis::{Diagnosis, Examination, FileLine, Prognosis, of_refusal, task};
 use support::Rc;
@@ -23,6 +24,8 @@ pub(super) struct Diagnoses {
     versions: Vec<(ServiceId, Option<Version>)>,
     /// When something was done that the prognosis and the examination do not know.
     outdated_at: Option<Timestamp>,
+    /// The address of the student's latest request that has failed.
+    last_failed: Option<Asked>,
     examination: Option<Examination>,
     prognosis: Prognosis,
     needs_wording: bool,
@@ -58,6 +61,13 @@ impl Diagnoses {
         let versions = Vec::from_iter(services.map(|it| (it.service.id, it.service.spec_version)));
         if versions != self.versions {
             (self.versions, self.examination) = (versions, None);
+            self.outdate(workbench.now());
+        }
+        // A request from the map or the browser is no command, and may fail much later.
+        let mut failed = workbench.lab().watched_requests().filter(|it| it.cause().is_some());
+        let asked = failed.next_back().map(|trace| &trace.asked);
+        if asked != self.last_failed.as_ref() {
+            self.last_failed = asked.cloned();
             self.outdate(workbench.now());
         }
         // Cron, or a program that fails late, needs no input.

@@ -164,6 +164,7 @@ impl Engine {
                 unreleased: false,
                 refused_api: None,
                 sought: Vec::new(),
+                refused_at_home: None,
                 log: Rc::default(),
                 probe_note: None,
                 log_files: Vec::new(),

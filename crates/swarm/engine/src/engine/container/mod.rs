@@ -133,6 +133,8 @@ pub(crate) struct Container {
     pub(crate) refused_api: Option<api::ApiVersion>,
     /// The first few other hosts that its programs have turned to.
     pub(crate) sought: Vec<String>,
+    /// The host and port of its own at which its main program last found nobody.
+    pub(crate) refused_at_home: Option<(String, u16)>,
     pub(crate) log: Rc<Vec<LogLine>>,
     /// The lab's last note about its health check.
     pub(crate) probe_note: Option<api::Note>,

@@ -22,6 +22,12 @@ impl Engine {
         self.containers.get(&id).map_or(&[], |it| &it.sought)
     }
 
+    /// The name of its own, and the port, at which a container's main program last found nobody.
+    #[must_use]
+    pub fn refused_at_home(&self, id: ContainerId) -> Option<&(String, u16)> {
+        self.containers.get(&id)?.refused_at_home.as_ref()
+    }
+
     fn note_sought(&mut self, id: ContainerId, request: &NetRequest) {
         let (NetRequest::Dns { name: host }
         | NetRequest::Ping { host }
@@ -80,9 +86,13 @@ impl Engine {
             (Some(addr), NetRequest::Http { request, .. }) if request.is_datagram() => {
                 Some(NetAnswer::Reached { addr, name: None, took_us: 60 })
             }
-            (Some(addr), NetRequest::Connect { port, .. } | NetRequest::Http { port, .. })
-                if !self.listens(container, port) =>
-            {
+            (
+                Some(addr),
+                NetRequest::Connect { host, port, .. } | NetRequest::Http { host, port, .. },
+            ) if !self.listens(container, port) => {
+                if let (Key::Main(_), Some(own)) = (key, self.containers.get_mut(&container)) {
+                    own.refused_at_home = Some((host, port));
+                }
                 Some(NetAnswer::Refused { addr })
             }
             (Some(addr), NetRequest::Http { port, request, .. }) => {

@@ -7,6 +7,7 @@ use api::SECOND_US;
 use lesson::Lesson;
 use rehearsal::diagnosis::Kind::{self, *};
 use rehearsal::diagnosis::{Diagnosis, Examination, of_refusal};
+use rehearsal::{Level, Plan, Source, Verdict};
 use terminal::{Supply, Workbench, WorkbenchInput};
 
 /// Stacks that work, each with the service that gets the faults.
@@ -61,14 +62,23 @@ fn run(workbench: &mut Workbench, line: &str) {
     }
 }
 
+/// The files for nginx that the faults name, each with its text.
+fn configurations() -> impl Iterator<Item = (String, String)> {
+    let routes =
+        [("/", "alvo:80"), ("/", "alvo:8081"), ("/", "localhost:3000"), ("/api/", "alvo:81")];
+    routes.into_iter().map(|(path, server)| {
+        let text =
+            format!("server {{\n  location {path} {{\n    proxy_pass http://{server};\n  }}\n}}\n");
+        (format!("{}.conf", server.replace(':', "-")), text)
+    })
+}
+
 fn lab(release: api::Release, text: &str) -> Workbench {
     let mut workbench = lesson::ready_workbench(&Lesson { release, ..Lesson::free(1, 3) }, 1);
     put(&mut workbench, "stack.yml", &format!("version: '3.8'\n{text}"));
     put(&mut workbench, ".env", "IN_ENV_FILE=s3gredo\n");
-    for (host, port) in [("alvo", 80), ("alvo", 8081), ("localhost", 3000)] {
-        let server =
-            format!("server {{\n  location / {{\n    proxy_pass http://{host}:{port};\n  }}\n}}\n");
-        put(&mut workbench, &format!("{host}-{port}.conf"), &server);
+    for (name, text) in configurations() {
+        put(&mut workbench, &name, &text);
     }
     // The student accepts the stand-ins that the lab offers.
     let images = text.lines().filter_map(|line| line.trim().strip_prefix("image: "));
@@ -148,4 +158,70 @@ fn a_planted_fault_is_named_at_its_line_and_nothing_else_is_blamed() {
     println!("{count} faults, {} unexplained:\n{}", unexplained.len(), unexplained.join("\n"));
     assert!(wrong.is_empty(), "{} wrong:\n{}", wrong.len(), wrong.join("\n"));
     assert!(unexplained.len() * 10 <= count);
+}
+
+fn deploy(workbench: &mut Workbench, name: &str, text: &str) {
+    put(workbench, &format!("{name}.yml"), text);
+    run(workbench, &format!("docker stack deploy -c {name}.yml {name}"));
+}
+
+const BLOG: &str = "{image: wordpress, ports: ['80:80'], environment: [WORDPRESS_DB_HOST=db]}";
+
+#[test]
+fn another_stacks_service_is_not_taken_for_a_missing_one() {
+    let mut workbench = lab(api::Release::NEWEST, "");
+    deploy(&mut workbench, "a", "services: {db: {image: nginx}}");
+    deploy(&mut workbench, "e", &format!("services: {{blog: {BLOG}}}"));
+    let found = diagnoses(&mut workbench);
+    assert!(matches!(&found[..], [own] if own.kind == UnknownHost), "{found:#?}");
+
+    let far = "db: {image: nginx, networks: [longe]}}\nnetworks: {longe: }";
+    deploy(&mut workbench, "e", &format!("services: {{blog: {BLOG}, {far}"));
+    let found = diagnoses(&mut workbench);
+    assert!(matches!(&found[..], [own] if own.sentence.contains("e_db")), "{found:#?}");
+}
+
+#[test]
+fn a_failed_request_of_the_student_is_examined() {
+    let mut workbench = lab(api::Release::NEWEST, "");
+    let web = "{image: nginx, ports: ['80:80'], \
+               configs: [{source: p, target: /etc/nginx/conf.d/default.conf}]}";
+    let text = format!(
+        "services: {{alvo: {{image: nginx}}, web: {web}}}\nconfigs: {{p: {{file: alvo-81.conf}}}}"
+    );
+    deploy(&mut workbench, "a", &text);
+    workbench.advance(40 * SECOND_US);
+    assert_eq!(diagnoses(&mut workbench), []);
+    run(&mut workbench, "curl node1/api/produtos");
+    let found = diagnoses(&mut workbench);
+    assert!(matches!(&found[..], [own] if own.kind == WrongUpstreamPort), "{found:#?}");
+}
+
+#[test]
+fn a_fault_behind_a_proxy_shows_the_log_of_the_service_that_has_it() {
+    let text = input("faults.txt");
+    let fault = faults(&text).into_iter().rfind(|it| it.kind == CallsItself).expect("a fault");
+    let mut workbench = lab(api::Release::NEWEST, "");
+    deploy(&mut workbench, "a", fault.file);
+    let found = diagnoses(&mut workbench);
+    let [own] = &found[..] else { panic!("{found:#?}") };
+    assert_eq!(own.inspection.as_deref(), Some("docker service logs --tail 20 a_alvo"));
+    assert!(!own.evidence.concat().contains("docker-entrypoint"), "{own:#?}");
+}
+
+#[test]
+fn no_planted_fault_passes_a_rehearsal() {
+    let text = input("faults.txt");
+    // These files are right on a server that has what they name, and the report lists that.
+    let of_server =
+        [UnknownImage, MissingLogin, MissingSecret, MissingConfig, MissingNetwork, MissingPath];
+    let judged = faults(&text).into_iter().filter(|fault| !of_server.contains(&fault.kind));
+    for fault in test_support::sweep::sample(3, judged) {
+        let mut plan = Plan::new("services: {site: {image: nginx}}".to_owned(), (1, 3));
+        let planted = Source { path: "fault.yml".into(), text: fault.file.replace('@', "site") };
+        plan.stacks[0].sources.push(planted);
+        plan.read_files(|_, path| configurations().find(|(name, _)| name == path).map(|it| it.1));
+        let verdict = lesson::rehearse::whole(plan).map(|it| it.report().verdict(Level::Serious));
+        assert_ne!(verdict, Ok(Verdict::Passed), "{}", fault.file);
+    }
 }
