@@ -109,7 +109,7 @@ impl<'a> Case<'a> {
             if !is_within(&data.target, folder) {
                 return None;
             }
-            draft = draft.volume(&name, folder).say(say!("rehearse.cure.volume", folder));
+            draft = draft.volume(&name, folder).remind(say!("rehearse.cure.volume", folder));
         }
         Some(draft)
     }
@@ -131,7 +131,7 @@ impl<'a> Case<'a> {
         if may_cluster || self.kept_data().any(Data::is_templated) {
             return None;
         }
-        let draft = draft.set(REPLICAS, 1).say(say!("rehearse.cure.one-replica"));
+        let draft = draft.set(REPLICAS, 1).remind(say!("rehearse.cure.one-replica"));
         if self.service.spec.mode != ServiceMode::Global {
             return Some(draft);
         }
@@ -175,7 +175,7 @@ impl<'a> Case<'a> {
             .reword(VOLUMES, &|text| text.replace(&format!(":{old}"), &format!(":{folder}")));
         Some(
             retargeted(draft, "volumes", &json!(old), &json!(folder))
-                .say(say!("rehearse.cure.mount", folder)),
+                .remind(say!("rehearse.cure.mount", folder)),
         )
     }
 

@@ -1,12 +1,14 @@
 //! Changes to one service in its stack's files, and the diff that they make.
 
+use super::{reminders, shared_blocks};
 use crate::read::file::pairs;
 use crate::read::plan::Source;
 use crate::read::setup::Declared;
-use crate::report::Fix;
 use crate::report::cause::{Keys, LABELS};
 use crate::report::diff::masked_diff;
+use crate::report::{Fix, Reminder};
 use api::Release;
+use locale::say;
 use serde_json::{Value, json};
 use yaml::Dialect;
 
@@ -15,6 +17,7 @@ pub(super) struct Draft<'a> {
     service: &'a Declared,
     files: Vec<Value>,
     sentences: Vec<String>,
+    reminders: Vec<Reminder>,
     has_stand_in: bool,
 }
 
@@ -24,6 +27,7 @@ impl<'a> Draft<'a> {
             service,
             files: service.stack.raws.clone(),
             sentences: Vec::new(),
+            reminders: Vec::new(),
             has_stand_in: !service.is_modelled(),
         }
     }
@@ -33,6 +37,18 @@ impl<'a> Draft<'a> {
             self.sentences.push(sentence);
         }
         self
+    }
+
+    /// Says a sentence about data that the change could strand, also in a comment of the file.
+    pub(super) fn remind(mut self, text: String) -> Self {
+        self.add_reminder(Reminder { service: self.service.key.clone(), text: text.clone() });
+        self.say(text)
+    }
+
+    fn add_reminder(&mut self, reminder: Reminder) {
+        if !self.reminders.contains(&reminder) {
+            self.reminders.push(reminder);
+        }
     }
 
     /// The file that has most of these keys. A later one counts first, as it does for Docker.
@@ -124,9 +140,15 @@ impl<'a> Draft<'a> {
         let stack = &self.service.stack;
         for Source { path, text } in &fix.sources {
             let at = stack.given.sources.iter().position(|source| source.path == *path)?;
-            let fixed = Value::Object(compose::stack::parse(text.as_bytes(), release).ok()?);
+            let mut fixed = compose::stack::parse(text.as_bytes(), release).ok()?;
+            // Whether a shared block changes depends on all the fixes together.
+            for (key, block) in fixed.iter_mut().filter(|(key, _)| key.starts_with("x-")) {
+                block.clone_from(&stack.raws[at][key]);
+            }
+            let fixed = Value::Object(fixed);
             carry_over(&stack.raws[at], &fixed, &mut self.files[at]);
         }
+        fix.reminders.iter().for_each(|reminder| self.add_reminder(reminder.clone()));
         self.has_stand_in |= !fix.is_proven;
         Some(fix.sentences.iter().cloned().fold(self, Self::say))
     }
@@ -136,20 +158,27 @@ impl<'a> Draft<'a> {
         let stack = &self.service.stack;
         let dialect = release.pick(Dialect::Stack, Dialect::Stack29);
         let mut sources = Vec::new();
-        let mut diff = String::new();
-        for (Source { path, text: old }, wanted) in stack.given.sources.iter().zip(&self.files) {
-            let text = yaml::edit::rewrite(old, wanted, dialect)?;
-            if text != *old {
-                diff += &masked_diff(path, old, &text);
-                sources.push(Source { path: path.clone(), text });
+        let (mut diff, mut has_copy) = (String::new(), false);
+        let mut left = self.reminders.clone();
+        for (at, Source { path, text: old }) in stack.given.sources.iter().enumerate() {
+            let edit = shared_blocks::edit(old, &stack.raws[at], &self.files[at], dialect)?;
+            let mut text = edit.text;
+            if text == *old {
+                continue;
             }
+            has_copy |= edit.has_copy;
+            left.retain(|it| reminders::add(&text, it).map(|longer| text = longer).is_none());
+            diff += &masked_diff(path, old, &text);
+            sources.push(Source { path: path.clone(), text });
         }
+        let cost = has_copy.then(|| say!("rehearse.cure.own-copy"));
         (!sources.is_empty()).then(|| Fix {
-            text: self.sentences.join(" "),
+            text: Vec::from_iter(self.sentences.iter().cloned().chain(cost)).join(" "),
             diff,
             sources,
             is_proven: !self.has_stand_in,
             sentences: self.sentences,
+            reminders: self.reminders,
         })
     }
 }

@@ -9,7 +9,9 @@
 mod candidates;
 mod draft;
 mod pin;
+pub(crate) mod reminders;
 mod round;
+mod shared_blocks;
 mod together;
 mod verification;
 
@@ -18,6 +20,7 @@ use crate::report::{Fix, JointFix};
 use crate::run::Run;
 use crate::trials::fault::Scope;
 use draft::Draft;
+pub(crate) use pin::NODE_VARIABLE;
 use round::Round;
 use together::Together;
 

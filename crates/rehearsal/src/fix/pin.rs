@@ -14,6 +14,9 @@ use compose::value::{maps, text};
 use locale::say;
 use std::cmp::Reverse;
 
+/// The start of a variable's name. Programs read variables such as `NODE_ENV` and `DB_HOST`.
+pub(crate) const NODE_VARIABLE: &str = "NODE_OF_";
+
 pub(super) fn pinned<'a>(
     setup: &Setup,
     baseline: &Baseline,
@@ -66,13 +69,12 @@ fn beside<'a>(mut draft: Draft<'a>, own: &Declared, host: &Declared) -> Draft<'a
             draft = draft.push(CONSTRAINTS, rule.to_owned());
         }
     }
-    draft.say(say!("rehearse.cure.pin.beside", service = host.name))
+    draft.remind(say!("rehearse.cure.pin.beside", service = host.name))
 }
 
-/// Programs read variables such as `NODE_ENV` and `DB_HOST`, so this one is called otherwise.
 fn variable(service: &Declared) -> String {
     let name = service.name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
-    format!("NODE_OF_{name}")
+    format!("{NODE_VARIABLE}{name}")
 }
 
 fn rule(variable: &str) -> String {
@@ -80,7 +82,7 @@ fn rule(variable: &str) -> String {
 }
 
 fn by_variable<'a>(draft: Draft<'a>, variable: &str, paths: &[String]) -> Draft<'a> {
-    let draft = draft.push(CONSTRAINTS, rule(variable)).say(say!("rehearse.cure.pin.variable"));
+    let draft = draft.push(CONSTRAINTS, rule(variable)).remind(say!("rehearse.cure.pin.variable"));
     if paths.is_empty() {
         return draft;
     }
