@@ -32,6 +32,7 @@ pub use read::plan::{self, Deployment, Needs, Plan, Source};
 pub use read::setup::HOME;
 pub use report::cause::Cause;
 pub use report::steps::Step;
+pub use report::verdict::Verdict;
 pub use report::{Accept, Code, Finding, Fix, Level, Report, outline};
 pub use trials::testbed::Replay;
 pub use trials::traffic;

@@ -1,7 +1,7 @@
 //! One pass over a plan: its deployment, and then a trial for each fault. It goes on in pieces.
 
 use crate::diagnosis::peers;
-use crate::judge::{at_rest, excuse, in_trial, one_manager, untested};
+use crate::judge::{assumptions, at_rest, excuse, in_trial, one_manager, untested};
 use crate::read::plan::Plan;
 use crate::read::setup::{Reason, Setup};
 use crate::read::{data, inputs, stated, traefik};
@@ -74,7 +74,8 @@ impl Run {
         for finding in found {
             let trial = (finding.level != Level::Untested).then_some(number);
             let message = self.setup.mask.sentence(&finding.message);
-            self.report.add(Finding { trial, message, ..finding });
+            let request = finding.request.as_ref().map(|it| self.setup.mask.sentence(it));
+            self.report.add(Finding { trial, message, request, ..finding });
         }
         if self.is_over() {
             let stated = self.setup.services.iter().flat_map(|service| &service.stated.accepted);
@@ -97,17 +98,11 @@ impl Run {
         }
         let mut found =
             [at_rest::findings(setup, &seen), untested::findings(setup, &seen)].concat();
+        found.extend(assumptions::findings(setup, &seen));
         found.extend(one_manager::finding(setup));
         let answering = seen.running().filter(|service| service.working_endpoint().is_some());
         self.report.answering =
             answering.map(|service| setup.services[service.at].name.clone()).collect();
-        for service in &setup.services {
-            let Some(Reason::Doubt { missing, .. }) = &service.stand_in else { continue };
-            self.report.excused.push(service.name.clone());
-            if !missing.is_empty() {
-                self.report.missing_files.insert(service.name.clone(), missing.clone());
-            }
-        }
         self.report.trials.push(told::deployment(setup, &seen).masked(&setup.mask));
         self.deployed = Some(seen.testbed.replay());
         seen.remove_others()?;

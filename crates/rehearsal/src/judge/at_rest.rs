@@ -2,7 +2,9 @@
 
 use super::rules::answer::{self, Guesses};
 use super::rules::data::Sharing;
-use super::{asks_socket, blind_at, finding, local_image, local_path, of_stack, readers, rules};
+use super::{
+    asks_socket, blind_at, finding, local_image, local_path, of_stack, open_port, readers, rules,
+};
 use crate::diagnosis::endpoints::{Endpoint, ProbeResult};
 use crate::diagnosis::observation::{self, Status};
 use crate::diagnosis::{self, peers};
@@ -81,7 +83,7 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
         all.extend(
             blind.map(|machine| finding(own, Cause::OnWorker, say!("rehearse.on-worker", machine))),
         );
-        all.extend(case.exposed_ports());
+        all.extend(open_port::of(setup, service));
         all.extend(case.of_stand_in());
         all.extend(local_image::finding(setup, baseline, service));
         all.extend(local_path::finding(setup, baseline, service));
@@ -222,12 +224,6 @@ impl Case<'_> {
         let asks_granted = placement::constraints(self.own)
             .any(|rule| granted.iter().any(|wish| rule.key == wish.key));
         asks_granted && !self.service.places.is_empty()
-    }
-
-    fn exposed_ports(&self) -> Option<Finding> {
-        let list = ports::with_address(self.setup, self.own).join("`, `");
-        (!list.is_empty())
-            .then(|| finding(self.own, Cause::IgnoredAddress, say!("rehearse.exposed-port", list)))
     }
 
     /// What the file itself shows of a service whose real program did not run.

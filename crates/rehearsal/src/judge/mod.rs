@@ -1,6 +1,7 @@
 //! Turns what the lab has shown into findings. `at_rest` and `in_trial` collect the observations
 //! and word the results, and `rules` decide. A log is only quoted.
 
+pub(crate) mod assumptions;
 pub(crate) mod at_rest;
 pub(crate) mod excuse;
 mod hints;
@@ -8,6 +9,7 @@ pub(crate) mod in_trial;
 mod local_image;
 mod local_path;
 pub(crate) mod one_manager;
+mod open_port;
 mod readers;
 mod rules;
 pub(crate) mod untested;
@@ -19,6 +21,7 @@ use crate::report::cause::Cause;
 use crate::report::{Finding, Location};
 use crate::trials::baseline::{Baseline, Service};
 use crate::trials::testbed::Testbed;
+use locale::say;
 use rules::Ruling;
 
 fn new(service: String, place: Location, ruling: Ruling, message: String) -> Finding {
@@ -31,6 +34,7 @@ fn new(service: String, place: Location, ruling: Ruling, message: String) -> Fin
         message,
         place,
         trial: None,
+        request: None,
         accepted: None,
         is_implied: false,
         fix: None,
@@ -39,9 +43,16 @@ fn new(service: String, place: Location, ruling: Ruling, message: String) -> Fin
 
 fn finding(service: &Declared, ruling: impl Into<Ruling>, message: String) -> Finding {
     let ruling = ruling.into();
+    let request = (ruling.cause == Cause::CutShort).then(|| real_test(service));
     let keys = hints::keys(service, ruling.cause);
     let message = [vec![message], hints::sentences(service, ruling.cause)].concat().join(" ");
-    new(service.name.clone(), service.stack.place(&service.key, keys), ruling, message)
+    let place = service.stack.place(&service.key, keys);
+    Finding { request, ..new(service.name.clone(), place, ruling, message) }
+}
+
+/// The request for a service of which no further input would let the lab tell.
+fn real_test(service: &Declared) -> String {
+    say!("rehearse.request.real-test", service = service.name)
 }
 
 /// A finding about no single service.

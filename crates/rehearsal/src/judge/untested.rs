@@ -1,11 +1,11 @@
 //! What the lab has made up, left out or cannot judge.
 
-use super::{finding, of_stack};
-
+use super::{finding, of_stack, real_test};
 use crate::diagnosis::endpoints::ProbeResult;
 use crate::diagnosis::limits;
 use crate::diagnosis::observation::Status;
-use crate::read::data::{Data, Reach, is_of_machine};
+use crate::fix::reminders;
+use crate::read::data::{Data, Reach, is_of_machine, is_within};
 use crate::read::file::binds;
 use crate::read::setup::{Declared, Reason, Setup};
 use crate::report::Finding;
@@ -31,10 +31,15 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
     let mut all = Vec::new();
     for (own, service) in setup.services.iter().zip(&baseline.services) {
         if let Some(message) = why_replaced(own) {
-            all.push(finding(own, Cause::Replaced, message));
+            let request = request_for_stand_in(own);
+            all.push(Finding { request, ..finding(own, Cause::Replaced, message) });
         }
         if let Some(message) = why_left_out(&service.status) {
-            all.push(finding(own, Cause::LeftOut, message));
+            let request = (service.status == Status::Slow).then(|| real_test(own));
+            all.push(Finding { request, ..finding(own, Cause::LeftOut, message) });
+        }
+        for text in reminders::of(own) {
+            all.push(finding(own, Cause::Reminder, say!("rehearse.reminder", text)));
         }
         for message in remarks(setup, baseline, service) {
             all.push(finding(own, Cause::Remark, message));
@@ -55,16 +60,33 @@ pub(crate) fn findings(setup: &Setup, baseline: &Baseline) -> Vec<Finding> {
 }
 
 fn why_replaced(service: &Declared) -> Option<String> {
-    Some(match service.stand_in.as_ref()? {
-        Reason::UnknownImage => {
-            say!("rehearse.unknown-image", image = text(&service.body, "image"))
-        }
+    let image = text(&service.body, "image");
+    let Some(reason) = &service.stand_in else {
+        let is_one_page = service.image.is_some() && !service.has_model();
+        return is_one_page.then(|| say!("rehearse.one-page", image));
+    };
+    Some(match reason {
+        Reason::UnknownImage => say!("rehearse.unknown-image", image),
         Reason::NoConfiguration => say!("rehearse.no-configuration"),
         Reason::Doubt { missing, .. } if !missing.is_empty() => {
             say!("rehearse.doubt.missing", files = missing.join("`, `"))
         }
         Reason::Doubt { lacks, said, .. } if said.is_empty() => say!("rehearse.doubt", lacks),
         Reason::Doubt { lacks, said, .. } => say!("rehearse.doubt.said", lacks, said),
+    })
+}
+
+/// Nobody expects the lab to run the person's own program, so that stand-in asks for nothing.
+fn request_for_stand_in(service: &Declared) -> Option<String> {
+    Some(match service.stand_in.as_ref()? {
+        Reason::UnknownImage => return None,
+        Reason::NoConfiguration => say!("rehearse.request.configuration", service = service.name),
+        Reason::Doubt { missing, .. } if missing.is_empty() => {
+            say!("rehearse.request.failed", service = service.name)
+        }
+        Reason::Doubt { missing, .. } => {
+            say!("rehearse.request.files", list = missing.join("`, `"))
+        }
     })
 }
 
@@ -82,6 +104,7 @@ fn made_up_inputs(setup: &Setup) -> Vec<String> {
     let variables = setup.variables.iter().filter(|(name, _)| setup.is_made_up(name));
     if let Some(list) = list(variables.map(|(name, value)| format!("{name}={value}"))) {
         all.push(say!("rehearse.made-up.variables", list));
+        all.extend(setup.plan.unread_env_file.iter().map(|file| say!("rehearse.env-file", file)));
     }
     if let Some(list) = list(setup.stacks.iter().flat_map(|stack| stack.lacking_files()).cloned()) {
         all.push(say!("rehearse.made-up.files", list = setup.mask.quoted(&list)));
@@ -152,8 +175,11 @@ fn remarks(setup: &Setup, baseline: &Baseline, service: &Service) -> Vec<String>
     }
     all.extend(unchecked_settings(setup, baseline, service));
     let unknown = service.data.iter().filter(|data| data.writers.is_none());
-    let (unmounted, mounted): (Vec<_>, Vec<_>) =
+    let (mut unmounted, mounted): (Vec<_>, Vec<_>) =
         unknown.partition(|data| data.reach == Reach::Container);
+    // A volume below the image's own keeps what the program writes there.
+    let lasting = || service.data.iter().filter(|data| data.reach != Reach::Container);
+    unmounted.retain(|outer| !lasting().any(|inner| is_within(&inner.target, &outer.target)));
     if let Some(list) = folders(&mounted) {
         all.push(say!("rehearse.unknown-data", list));
     }

@@ -58,7 +58,7 @@ pub(crate) fn made_up(setup: &Setup, service: &Declared) -> Vec<Input> {
 }
 
 /// The paths under `env_file` that the person has not given.
-fn lacking_lists(service: &Declared) -> impl Iterator<Item = String> {
+pub(crate) fn lacking_lists(service: &Declared) -> impl Iterator<Item = String> {
     words(&service.body, "env_file").into_iter().filter(|path| service.stack.file(path).is_none())
 }
 

@@ -49,6 +49,8 @@ pub struct Plan {
     pub variables: BTreeMap<String, String>,
     /// The file from which some of those values come.
     pub env_file: Option<Source>,
+    /// The path of a `.env` beside the stack that the person has not passed.
+    pub unread_env_file: Option<String>,
     /// The lab creates what the files call external.
     pub creates_external: bool,
     /// The lab's own nodes get whatever the files' constraints and reservations ask for.
@@ -96,6 +98,7 @@ impl Plan {
             docker: Release::NEWEST,
             variables: BTreeMap::new(),
             env_file: None,
+            unread_env_file: None,
             creates_external: true,
             fits_nodes: false,
             is_exercise: false,
@@ -121,7 +124,7 @@ impl Plan {
     }
 
     /// Fills in [`Deployment::files`]. `read` gets a stack's first file and a path beside it.
-    pub fn read_files(&mut self, read: &dyn Fn(&Source, &str) -> Option<String>) {
+    pub fn read_files(&mut self, mut read: impl FnMut(&Source, &str) -> Option<String>) {
         // The rehearsal itself tells of a file that Docker refuses.
         let Ok(setup) = Setup::read(self.clone()) else { return };
         for (own, stack) in self.stacks.iter_mut().zip(&setup.stacks) {

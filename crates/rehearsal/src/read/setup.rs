@@ -95,7 +95,8 @@ impl Setup {
         for (number, given) in (1..).zip(&plan.stacks) {
             // The folder lies deep enough for paths such as `../../configs`.
             let folder = format!("{HOME}{number}/projeto/stack");
-            let stack = Rc::new(Stack::read(given, &folder, &variables, plan.docker)?);
+            let stack = Stack::read(given, &folder, &variables, plan.docker);
+            let stack = Rc::new(stack.map_err(|why| with_invented(why, &plan, &variables))?);
             if stack.project.services.is_empty() {
                 return Err(say!("rehearse.no-services"));
             } else if stacks.iter().any(|other| other.name == stack.name) {
@@ -174,6 +175,18 @@ impl Setup {
     pub(crate) fn made_up_at(&self, service: &Declared, pointer: &str) -> Vec<String> {
         service.written(pointer).flat_map(|value| self.made_up_in(&format!("{value:#}"))).collect()
     }
+}
+
+/// Docker's refusal, and the made-up variables whose values it quotes.
+fn with_invented(refusal: String, plan: &Plan, variables: &Vars) -> String {
+    let mut names = Vec::from_iter(variables.keys().map(String::as_str));
+    names.retain(|name| {
+        !plan.variables.contains_key(*name) && refusal.contains(&format!("{:?}", variables[*name]))
+    });
+    if names.is_empty() {
+        return refusal;
+    }
+    format!("{refusal}\n{}", say!("rehearse.refused-invented", list = names.join("`, `")))
 }
 
 fn health_check(service: &Dict) -> HealthCheck {

@@ -129,7 +129,12 @@ fn by_place(key: &str, mention: &Mention<'_>) -> Option<Kind> {
         return None;
     }
     match key {
-        "replicas" | "parallelism" | "cpus" | "max_attempts" | "retries" => Some(Kind::Fixed("1")),
+        "replicas"
+        | "max_replicas_per_node"
+        | "parallelism"
+        | "cpus"
+        | "max_attempts"
+        | "retries" => Some(Kind::Fixed("1")),
         "memory" => Some(Kind::Fixed("1G")),
         "mode" => Some(Kind::Fixed("replicated")),
         "published" | "target" => Some(Kind::Port),

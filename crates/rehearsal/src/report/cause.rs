@@ -16,6 +16,7 @@ pub enum Cause {
     Overlaps,
     RollbackOverlaps,
     IgnoredAddress,
+    OpenDatabase,
     Unplaced,
     NoAddress,
     MissingImage,
@@ -47,6 +48,10 @@ pub enum Cause {
     Unwatched,
     LongDelay,
     OneNode,
+    MistypedImage,
+    LocalRegistry,
+    InventedValue,
+    UnreadFile,
     UnknownMoves,
     UnknownLoss,
     UnknownWriters,
@@ -67,6 +72,8 @@ pub enum Cause {
     LeftOut,
     /// A trial had no end in time.
     CutShort,
+    /// The file still has a comment that a fix has added.
+    Reminder,
     /// Something else was made up or not measured.
     Remark,
 }
@@ -98,7 +105,9 @@ impl Cause {
             Self::SharesFiles => (Code::TwoWriters, Level::Serious, REPLICAS),
             Self::Overlaps => (Code::TwoWriters, Level::Serious, ORDER),
             Self::RollbackOverlaps => (Code::TwoWriters, Level::Serious, ROLLBACK_ORDER),
-            Self::IgnoredAddress => (Code::ExposedPort, Level::Serious, &["ports"]),
+            Self::IgnoredAddress | Self::OpenDatabase => {
+                (Code::ExposedPort, Level::Serious, &["ports"])
+            }
             Self::Unplaced => (Code::NeverStarts, Level::Serious, CONSTRAINTS),
             Self::MissingImage | Self::OldApi => (Code::NeverStarts, Level::Serious, &["image"]),
             Self::Rejected | Self::Crashes => (Code::NeverStarts, Level::Serious, &[]),
@@ -125,6 +134,10 @@ impl Cause {
             Self::Unwatched => (Code::BadRelease, Level::Interruption, CHECK),
             Self::LongDelay => (Code::StaysDown, Level::Interruption, DELAY),
             Self::OneNode => (Code::CannotMove, Level::Interruption, CONSTRAINTS),
+            Self::MistypedImage | Self::LocalRegistry => {
+                (Code::NotTested, Level::Unknown, &["image"])
+            }
+            Self::InventedValue | Self::UnreadFile => (Code::NotTested, Level::Unknown, &[]),
             Self::UnknownLoss => (Code::NoVolume, Level::Unknown, VOLUMES),
             Self::UnknownExit => (Code::StaysStopped, Level::Unknown, CONDITION),
             Self::UnknownMoves => (Code::DataLeftBehind, Level::Unknown, VOLUMES),
@@ -137,7 +150,7 @@ impl Cause {
             Self::OnlyTask => (Code::BadRelease, Level::TradeOff, UPDATE),
             Self::Burst => (Code::GivesUp, Level::TradeOff, ATTEMPTS),
             Self::OneManager => (Code::OneManager, Level::TradeOff, &[]),
-            Self::Replaced | Self::LeftOut | Self::CutShort | Self::Remark => {
+            Self::Replaced | Self::LeftOut | Self::CutShort | Self::Reminder | Self::Remark => {
                 (Code::NotTested, Level::Untested, &[])
             }
         }
@@ -164,6 +177,7 @@ impl Cause {
             Self::SharesFiles => text!("rehearse.why.shares-files"),
             Self::Overlaps | Self::RollbackOverlaps => text!("rehearse.why.overlaps"),
             Self::IgnoredAddress => text!("rehearse.why.ignored-address"),
+            Self::OpenDatabase => text!("rehearse.why.open-database"),
             Self::Unplaced => text!("rehearse.why.unplaced"),
             Self::NoAddress => text!("rehearse.why.no-address"),
             Self::MissingImage => text!("rehearse.why.missing-image"),
@@ -208,7 +222,15 @@ impl Cause {
             Self::OnlyTask => text!("rehearse.why.only-task"),
             Self::Burst => text!("rehearse.why.burst"),
             Self::OneManager => text!("rehearse.why.one-manager"),
-            Self::Replaced | Self::LeftOut | Self::CutShort | Self::Remark => return None,
+            Self::MistypedImage
+            | Self::LocalRegistry
+            | Self::InventedValue
+            | Self::UnreadFile
+            | Self::Replaced
+            | Self::LeftOut
+            | Self::CutShort
+            | Self::Reminder
+            | Self::Remark => return None,
         };
         Some(words.read())
     }

@@ -8,13 +8,13 @@ pub mod outline;
 pub(crate) mod quote;
 pub(crate) mod steps;
 pub(crate) mod told;
+pub(crate) mod verdict;
 
 use crate::read::plan::Source;
 use cause::Cause;
 use locale::{say, text};
 use mask::Mask;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 use std::fmt;
 
 /// The kind of a finding. Scripts and lessons name it, so its meaning never changes.
@@ -56,7 +56,7 @@ pub enum Code {
     BadRelease,
     /// The swarm has one machine.
     OneServer,
-    /// A port that is meant for one address is open on all.
+    /// A database's port, or one that is meant for one address, is open on all.
     ExposedPort,
     /// The swarm has too few managers to lose one.
     OneManager,
@@ -234,6 +234,8 @@ pub struct Finding {
     pub place: Location,
     /// The place of the trial that shows it among the report's trials.
     pub trial: Option<usize>,
+    /// What the person must supply before there can be a verdict, as a part of a sentence.
+    pub request: Option<String>,
     /// The reason for which it is accepted.
     pub accepted: Option<String>,
     /// It follows from another finding, so a report leaves it out. Lessons still see its code.
@@ -255,6 +257,16 @@ pub struct Fix {
     pub is_proven: bool,
     /// The parts of `text`, so that a joint fix says each once.
     pub(crate) sentences: Vec<String>,
+    /// The comments that it adds to the files.
+    pub(crate) reminders: Vec<Reminder>,
+}
+
+/// What a person must do about a service's data before deploying a fix.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Reminder {
+    /// The service's name in the file.
+    pub(crate) service: String,
+    pub(crate) text: String,
 }
 
 /// The fixes of several services' findings as one change, which has passed a rehearsal of its own.
@@ -307,10 +319,6 @@ pub struct Report {
     pub outages: outages::Outages,
     /// The services that gave a good answer from outside before any fault.
     pub answering: Vec<String>,
-    /// The services that failed and got a stand-in, because the lab may be to blame.
-    pub excused: Vec<String>,
-    /// For some of those, the files without which they were deployed.
-    pub missing_files: BTreeMap<String, Vec<String>>,
     /// The stack files that change when all fixes are applied. They have passed together.
     pub all_fixed: Vec<Source>,
     /// What is accepted and was not found.
@@ -340,11 +348,17 @@ impl Finding {
         self.is_open() && self.level <= threshold && self.level != Level::Unknown
     }
 
-    /// Whether it tells of a question without an answer, or of a service that was not tried whole.
+    /// Whether it is an assumption or a question that could change the verdict.
+    #[must_use]
+    pub fn is_undecided(&self) -> bool {
+        self.is_open() && (self.request.is_some() || self.level == Level::Unknown)
+    }
+
+    /// Whether it is undecided, or tells of a service that was not tried whole.
     #[must_use]
     pub fn leaves_doubt(&self) -> bool {
         let is_gap = matches!(self.cause, Cause::Replaced | Cause::LeftOut | Cause::CutShort);
-        self.is_open() && (is_gap || self.level == Level::Unknown)
+        self.is_undecided() || self.is_open() && is_gap
     }
 
     pub(crate) fn is_like(&self, other: &Self) -> bool {
@@ -390,6 +404,13 @@ impl Report {
             let place = self.findings.partition_point(|own| rank(own) <= rank(&finding));
             self.findings.insert(place, finding);
         }
+    }
+
+    /// The change for the finding at this place, which may fix others like it too.
+    #[must_use]
+    pub fn fix_of(&self, at: usize) -> Option<&Fix> {
+        let joint = self.joint_fixes.iter().find(|joint| joint.findings.contains(&at));
+        joint.map(|joint| &joint.fix).or(self.findings[at].fix.as_ref())
     }
 
     /// Whether an earlier finding has the same change as the one at this place.

@@ -1,4 +1,4 @@
-//! A report as a person reads it: the verdict, the gravest first, and each thing once.
+//! A report as a person reads it: the gravest first, and each thing once.
 
 use crate::report::cause::Cause;
 use crate::report::{Accept, Code, Finding, Fix, Level, Report};
@@ -39,7 +39,7 @@ struct Item<'a> {
     remedy: Remedy<'a>,
 }
 
-fn services<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Vec<&'a str> {
+pub(super) fn services<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Vec<&'a str> {
     let mut names: Vec<&str> = Vec::new();
     for Finding { service, .. } in findings {
         if !service.is_empty() && !names.contains(&service.as_str()) {
@@ -58,7 +58,7 @@ fn joined(names: &[&str]) -> String {
 }
 
 /// The services of some findings as a sentence lists them, or `None` if there is none.
-fn listed<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
+pub(super) fn listed<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
     Some(joined(&services(findings))).filter(|list| !list.is_empty())
 }
 
@@ -77,9 +77,7 @@ impl Finding {
             (_, Level::Unknown) if self.code == Code::NotTested => {
                 say!("rehearse.question", services)
             }
-            (_, Level::Unknown) => {
-                format!("{services}: {} (?)", self.code.title())
-            }
+            (_, Level::Unknown) => format!("{services}: {} (?)", self.code.title()),
             _ if self.code == Code::SingleCopy => {
                 say!("rehearse.single-copy", services, count = names.len())
             }
@@ -164,49 +162,7 @@ impl Accept {
 }
 
 impl Report {
-    fn open(&self, level: Level) -> impl Iterator<Item = &Finding> {
-        self.findings.iter().filter(move |finding| finding.is_open() && finding.level == level)
-    }
-
-    /// The report's first line, for a run that fails at this threshold.
-    #[must_use]
-    pub fn verdict(&self, threshold: Level) -> String {
-        let serious = listed(self.open(Level::Serious));
-        let interrupted = listed(self.open(Level::Interruption));
-        let mut sentences = self.replacements();
-        match (serious, interrupted) {
-            (Some(list), _) => sentences.insert(0, say!("rehearse.verdict.serious", list)),
-            (None, Some(list)) => sentences.push(say!("rehearse.verdict.interruption", list)),
-            (None, None) if self.findings.iter().any(|finding| finding.fails(threshold)) => {
-                sentences.push(say!("rehearse.verdict.trade-off"))
-            }
-            (None, None) if self.excused.is_empty() => {
-                sentences.push(say!("rehearse.verdict.none"))
-            }
-            (None, None) => {}
-        }
-        sentences.extend(
-            listed(self.open(Level::Unknown)).map(|list| say!("rehearse.verdict.unknown", list)),
-        );
-        sentences.join(" ")
-    }
-
-    /// The sentences that name each service for which a stand-in ran.
-    fn replacements(&self) -> Vec<String> {
-        let (failed, untried): (Vec<_>, Vec<_>) = self
-            .caused_by(Cause::Replaced)
-            .partition(|finding| self.excused.contains(&finding.service));
-        let missing = self.missing_files.iter().map(|(service, files)| {
-            let count = files.len();
-            say!("rehearse.verdict.missing", service, count, files = files.join("`, `"))
-        });
-        let failed = failed.into_iter().filter(|it| !self.missing_files.contains_key(&it.service));
-        let failed = listed(failed).map(|list| say!("rehearse.verdict.excused", list));
-        let untried = listed(untried).map(|list| say!("rehearse.verdict.replaced", list));
-        missing.chain(failed).chain(untried).collect()
-    }
-
-    fn caused_by(&self, cause: Cause) -> impl Iterator<Item = &Finding> {
+    pub(super) fn caused_by(&self, cause: Cause) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(move |finding| finding.cause == cause)
     }
 
@@ -247,9 +203,7 @@ impl Report {
         if self.repeats_fix(at) {
             return Remedy::ShownAbove;
         }
-        let joint = self.joint_fixes.iter().find(|joint| joint.findings.contains(&at));
-        let fix = joint.map(|joint| &joint.fix).or(self.findings[at].fix.as_ref());
-        fix.map_or(Remedy::None, Remedy::Change)
+        self.fix_of(at).map_or(Remedy::None, Remedy::Change)
     }
 
     /// The report's last line, which says what its verdict does not cover.

@@ -10,7 +10,8 @@ use api::Release;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use locale::say;
-use rehearsal::{Accept, Code, Deployment, Finding, Fix, Level, Plan, Rehearsal, Source};
+use rehearsal::outline::Entry;
+use rehearsal::{Accept, Code, Deployment, Finding, Level, Plan, Rehearsal, Source};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
@@ -154,21 +155,47 @@ impl Options {
             let file = Source { path: file.display().to_string(), text: read(file)? };
             plan.take_env_file(&file, environment).map_err(Error::msg)?;
         }
-        plan.read_files(&|first, path| {
+        let main = plan.stacks.last().map(|stack| Path::new(&stack.sources[0].path));
+        let beside = main.map(|file| file.with_file_name(".env")).filter(|file| file.is_file());
+        plan.unread_env_file =
+            beside.filter(|_| self.env_file.is_none()).map(|file| file.display().to_string());
+        let mut refusal = None;
+        plan.read_files(|first, path| {
             let file = Path::new(&first.path).with_file_name("").join(path);
-            let is_small =
-                fs::metadata(&file).is_ok_and(|about| about.is_file() && about.len() <= MAX_BYTES);
-            is_small.then(|| fs::read_to_string(file).ok())?
+            read_beside(&file).map_err(|error| refusal = Some(error)).ok()?
         });
-        Ok(plan)
+        refusal.map_or(Ok(plan), Err)
     }
+}
+
+/// The text of a file that a stack names. A missing, large or binary one is left to the lab.
+fn read_beside(file: &Path) -> Result<Option<String>> {
+    let is_small =
+        fs::metadata(file).is_ok_and(|about| about.is_file() && about.len() <= MAX_BYTES);
+    let Some(bytes) = is_small.then(|| fs::read(file).ok()).flatten() else { return Ok(None) };
+    let error = match String::from_utf8(bytes) {
+        Ok(text) => return Ok(Some(text)),
+        Err(error) => error,
+    };
+    let (file, bytes) = (file.display(), error.as_bytes());
+    ensure!(
+        !matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]),
+        say!("enxame.error.utf16", file)
+    );
+    // Half of a random key's bytes are outside ASCII, and few of a text's.
+    let is_key = bytes.iter().filter(|byte| !byte.is_ascii()).count() * 4 > bytes.len();
+    ensure!(
+        is_key || lesson::format::encoding::is_binary(bytes),
+        say!("enxame.error.code-page", file)
+    );
+    Ok(None)
 }
 
 /// The most bytes of a file beside a stack file, which is Docker's own limit for a config.
 const MAX_BYTES: u64 = 1000 << 10;
 
-/// Rehearses a plan and proves its fixes. With `--write` each fix is written, and the next one is
-/// proven on the changed files.
+/// Rehearses a plan and proves its fixes. With `--write` they are written, and the changed files
+/// are rehearsed in turn.
 fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
     let mut former = Vec::new();
     loop {
@@ -176,16 +203,23 @@ fn rehearse(mut plan: Plan, options: &Options) -> Result<Rehearsal> {
         if options.no_cures {
             return Ok(rehearsal);
         }
-        let Some((title, fix)) = next_to_write(&mut rehearsal, options, &former) else {
+        prove_fixes(&mut rehearsal, former.is_empty());
+        let report = rehearsal.report();
+        let fixed = plan.with(&report.all_fixed);
+        former.push(plan);
+        // Two fixes could undo each other for ever.
+        if !options.write || former.contains(&fixed) {
             return Ok(rehearsal);
-        };
-        for Source { path, text } in &fix.sources {
+        }
+        for Source { path, text } in &report.all_fixed {
             destination::write(Path::new(path), text.as_bytes(), Replace::Input)?;
         }
-        let written = say!("enxame.rehearse.written", title, text = fix.advice());
-        writeln!(std::io::stderr(), "{written}\n{}", fix.diff)?;
-        let fixed = plan.with(&fix.sources);
-        former.push(std::mem::replace(&mut plan, fixed));
+        for Entry { title, fix, .. } in report.sections().into_iter().flat_map(|it| it.entries) {
+            let Some(fix) = fix else { continue };
+            let written = say!("enxame.rehearse.written", title, text = fix.advice());
+            writeln!(std::io::stderr(), "{written}\n{}", fix.diff)?;
+        }
+        plan = fixed;
     }
 }
 
@@ -200,29 +234,14 @@ fn find(plan: Plan) -> Result<Rehearsal, String> {
     }
 }
 
-/// Proves fixes until one is to be written, and returns it with its finding's title. A fix that
-/// leads back to a former plan is passed over, or two fixes could undo each other for ever.
-fn next_to_write(
-    rehearsal: &mut Rehearsal,
-    options: &Options,
-    former: &[Plan],
-) -> Option<(String, Fix)> {
+fn prove_fixes(rehearsal: &mut Rehearsal, shows_findings: bool) {
     let line = ProgressLine::new();
-    if former.is_empty() {
+    if shows_findings {
         line.show(&print::headlines(rehearsal.report()));
     }
     while rehearsal.try_fixes() {
         line.show(&rehearsal.progress().status());
-        for finding in &rehearsal.report().findings {
-            if options.write
-                && let Some(fix) = &finding.fix
-                && !former.contains(&rehearsal.plan().with(&fix.sources))
-            {
-                return Some((finding.title(), fix.clone()));
-            }
-        }
     }
-    None
 }
 
 /// Rehearses the files. Returns whether no finding fails the run.

@@ -11,7 +11,7 @@ use std::io::{Result, Write};
 use std::path::Path;
 
 pub(super) fn text(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
-    writeln!(out, "{}", report.verdict(options.fail_on))?;
+    writeln!(out, "{}", report.summary(options.fail_on).join("\n"))?;
     for section in report.sections() {
         writeln!(out, "\n{}", section.title)?;
         section.entries.iter().try_for_each(|own| entry(out, own))?;
@@ -54,9 +54,9 @@ fn entry(out: &mut impl Write, entry: &Entry<'_>) -> Result<()> {
 }
 
 pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
-    for finding in report.findings.iter().filter(|found| !found.is_implied) {
+    for (at, finding) in report.findings.iter().enumerate().filter(|(_, it)| !it.is_implied) {
         let place = &finding.place;
-        let fixes = finding.fix.iter().map(|fix| {
+        let fixes = report.fix_of(at).into_iter().map(|fix| {
             json!({
                 "line": place.line,
                 "text": fix.text,
@@ -72,6 +72,7 @@ pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> 
             "cures": fixes.collect::<Vec<_>>(),
             "level": finding.level.name(),
             "fails": options.fails(finding),
+            "undecided": finding.is_undecided(),
             "cause": finding.cause,
             "explanation": finding.cause.explanation(),
             "file": place.file,
@@ -86,14 +87,16 @@ pub(super) fn json(out: &mut impl Write, report: &Report, options: &Options) -> 
 /// The findings that get a mark at their line.
 fn marked<'a>(report: &'a Report, options: &Options) -> impl Iterator<Item = &'a Finding> {
     let is_marked = |found: &&Finding| {
-        options.fails(found) || !found.is_implied && found.level < Level::Untested
+        options.fails(found)
+            || found.is_undecided()
+            || !found.is_implied && found.level < Level::Untested
     };
     report.findings.iter().filter(is_marked)
 }
 
 /// The word for a mark's weight.
 fn weight(finding: &Finding, options: &Options) -> &'static str {
-    match (options.fails(finding), finding.level < Level::TradeOff) {
+    match (options.fails(finding), finding.level < Level::TradeOff || finding.is_undecided()) {
         (true, _) => "error",
         (false, true) => "warning",
         (false, false) => "note",
@@ -117,8 +120,9 @@ fn path(finding: &Finding) -> String {
 
 pub(super) fn annotations(out: &mut impl Write, report: &Report, options: &Options) -> Result<()> {
     // GitHub shows ten marks of a kind, and a price would take one at every change of the file.
-    let is_shown =
-        |found: &&Finding| options.fails(found) || found.is_open() && found.level < Level::TradeOff;
+    let is_shown = |found: &&Finding| {
+        options.fails(found) || found.is_undecided() || found.fails(Level::Interruption)
+    };
     for finding in marked(report, options).filter(is_shown) {
         let (file, title) = (github_property(&path(finding)), github_property(&finding.title()));
         let (weight, line) = (weight(finding, options), finding.place.line);
@@ -148,6 +152,7 @@ pub(super) fn sarif(report: &Report, options: &Options) -> Value {
             "properties": {"service": finding.service, "level": finding.level.name()},
         })
     };
+    let summary = report.summary(options.fail_on).join("\n");
     json!({
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
         "version": "2.1.0",
@@ -161,6 +166,7 @@ pub(super) fn sarif(report: &Report, options: &Options) -> Value {
                 "executionSuccessful": true,
                 "toolExecutionNotifications": [
                     {"level": "note", "message": {"text": report.coverage()}},
+                    {"level": "note", "message": {"text": summary}},
                 ],
             }],
             "results": marked(report, options).map(result).collect::<Vec<_>>(),

@@ -439,13 +439,32 @@ fn input(name: &str) -> String {
 }
 
 #[test]
+fn a_rehearsal_names_an_unread_env_file_and_a_file_in_another_encoding() {
+    let folder = folder("rehearse-files");
+    let stack = "services: {a: {image: ana/a, env_file: a.env, deploy: {replicas: '${N}'}}}";
+    fs::write(folder.join("a.yml"), stack).unwrap();
+    fs::write(folder.join(".env"), "N=0").unwrap();
+    let rehearse = || enxame(&folder, &["rehearse", "a.yml", "--cluster=1 server", "--strict"], "");
+    let undecided = rehearse();
+    let first = undecided.out.lines().next().unwrap();
+    assert!(undecided.status == 1 && first.contains("`--env-file .env`"), "{first}");
+    for (bytes, name) in [(&b"\xff\xfeA\0=\0"[..], "UTF-16"), (b"# pre\xe7o\nA=1\n", "Latin-1")] {
+        fs::write(folder.join("a.env"), bytes).unwrap();
+        let refused = rehearse();
+        assert!(refused.status == 2 && refused.err.contains(name), "{}", refused.err);
+    }
+}
+
+#[test]
 fn a_rehearsal_fails_on_findings_that_are_not_accepted() {
     let folder = folder("rehearse");
     fs::write(folder.join("a.yml"), "services:\n  web:\n    image: nginx:${ETIQUETA}\n").unwrap();
     let found = enxame(&folder, &["rehearse", "a.yml", "--json"], "");
-    let first: serde_json::Value = serde_json::from_str(found.out.lines().next().unwrap()).unwrap();
+    let mut lines = found.out.lines().flat_map(serde_json::from_str::<serde_json::Value>);
+    assert_eq!(lines.next().unwrap()["undecided"], true);
+    let second = lines.next().unwrap();
     assert_eq!(
-        (found.status, &first["service"], &first["code"]),
+        (found.status, &second["service"], &second["code"]),
         (0, &"web".into(), &"single-copy".into())
     );
     assert!(found.out.contains("ETIQUETA=latest"), "{}", found.out);

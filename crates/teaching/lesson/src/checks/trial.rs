@@ -132,7 +132,7 @@ fn plan(workbench: &Workbench, machine: &str, path: &str) -> Option<Plan> {
     (plan.docker, plan.fits_nodes, plan.is_exercise) =
         (workbench.lab().config().release, true, true);
     let folder = path.trim_end_matches(|c| c != '/');
-    plan.read_files(&|_, file| read(&os::absolute(folder, file)));
+    plan.read_files(|_, file| read(&os::absolute(folder, file)));
     Some(plan)
 }
 

@@ -110,6 +110,10 @@ enum Fact {
     Clusters,
     /// It holds its clients' keys in its own memory, where no second server sees them.
     HoldsKeys,
+    /// It is a database, whose port is seldom meant for the internet.
+    Database,
+    /// Anybody who reaches its port may log in, unless a configuration file says otherwise.
+    NoPassword,
     /// The real server of a stand-in exits with 0 on its stop signal.
     EndsCleanly,
     /// The server asks the machine's Docker socket about the swarm, which only a manager answers.

@@ -41,6 +41,10 @@ pub struct ImageTraits {
     pub clusters: bool,
     /// It holds its clients' keys in its own memory, where no second server sees them.
     pub holds_keys: bool,
+    /// It is a database, whose port is seldom meant for the internet.
+    pub is_database: bool,
+    /// Its variables and options ask no client for a password.
+    pub lacks_password: bool,
     /// It exits with 0 on its stop signal, although the lab plays only a stand-in.
     pub ends_cleanly: bool,
     /// The folder at which a new volume must lie, if the server could not write one elsewhere.
@@ -78,6 +82,8 @@ impl ImageTraits {
                 Fact::KeepsByHostname => all.needs_hostname = true,
                 Fact::Clusters => all.clusters = true,
                 Fact::HoldsKeys => all.holds_keys = true,
+                Fact::Database => all.is_database = true,
+                Fact::NoPassword => all.lacks_password = true,
                 Fact::EndsCleanly => all.ends_cleanly = true,
                 Fact::ReadsSwarm => all.reads_swarm = true,
                 Fact::Reads(names) => all.reads = Some(names),

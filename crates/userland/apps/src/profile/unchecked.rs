@@ -81,6 +81,8 @@ impl Covered {
                 | Fact::KeepsByHostname
                 | Fact::Clusters
                 | Fact::HoldsKeys
+                | Fact::Database
+                | Fact::NoPassword
                 | Fact::Volume(_)
                 | Fact::WritableVolume(_)
                 | Fact::EndsCleanly

@@ -11,14 +11,15 @@ pub(super) fn page(rehearsal: &Rehearsal) -> String {
     let (managers, machines) = plan.shape;
     let title = say!("rehearse.download.title", name = rehearsal.name());
     let engine = plan.docker.engine();
-    let mut blocks = vec![
-        heading(1, title.clone()),
-        Block::Paragraph(vec![Inline::Strong(inlines(&report.verdict(Level::Serious)))]),
+    let mut blocks = vec![heading(1, title.clone())];
+    let strong = |line: &String| Block::Paragraph(vec![Inline::Strong(inlines(line))]);
+    blocks.extend(report.summary(Level::Serious).iter().map(strong));
+    blocks.extend([
         paragraph(&say!("rehearse.download.about", engine, managers, machines)),
         heading(2, say!("rehearse.heading.steps")),
         Block::List(Some(1), rehearsal.steps().iter().map(step).collect()),
         heading(2, say!("rehearse.download.risks")),
-    ];
+    ]);
     blocks.extend(risks(report));
     blocks.extend(outages(report));
     authoring::html_page(&title, Language::reader().tag(), &blocks)

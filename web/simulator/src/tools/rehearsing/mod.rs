@@ -10,7 +10,7 @@ use crate::open_lab::labels;
 use lesson::rehearse;
 use locale::{Language, say};
 use rehearsal::passwords::{self, Examples, Field};
-use rehearsal::{Level, Progress, Rehearsal, Step, outline};
+use rehearsal::{Level, Progress, Rehearsal, Step, Verdict, outline};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use support::Rc;
@@ -189,14 +189,13 @@ fn sections(rehearsal: &Rehearsal) -> Vec<Section> {
     let report = rehearsal.report();
     let has_several_files = rehearsal.plan().sources().count() > 1;
     let sentence = |title| Section { title, ..Section::default() };
-    let mut gravest =
-        report.findings.iter().find(|it| it.is_open()).map_or(Level::Untested, |it| it.level);
-    if !report.excused.is_empty() {
-        // A service that failed must not look like good news.
-        gravest = gravest.min(Level::Unknown);
-    }
-    let verdict = report.verdict(Level::Serious);
-    let mut all = vec![Section { level: gravest.name().to_owned(), ..sentence(verdict) }];
+    let level = match report.verdict(Level::Serious) {
+        Verdict::Problems => report.findings.iter().find(|it| it.is_open()).map(|it| it.level),
+        Verdict::Undecided => Some(Level::Unknown),
+        Verdict::Passed => None,
+    };
+    let mut all = Vec::from_iter(report.summary(Level::Serious).into_iter().map(sentence));
+    level.unwrap_or(Level::Untested).name().clone_into(&mut all[0].level);
     all.extend(report.unmatched.iter().map(|it| sentence(it.unmatched())));
     all.extend(report.sections().into_iter().map(|it| Section {
         is_open: it.entries.iter().any(|it| it.finding.level < Level::Untested),

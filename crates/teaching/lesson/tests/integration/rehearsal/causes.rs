@@ -112,7 +112,7 @@ fn a_directive_without_effect_excuses_only_what_it_could_have_caused() {
         let rehearsal = whole(plan).expect("a good file");
         let report = rehearsal.report();
         let fails = report.findings.iter().any(|finding| finding.fails(Level::Serious));
-        assert_eq!(report.excused == ["a"], is_excused, "{keys} {further}");
+        assert_eq!(super::excused(&rehearsal) == ["a"], is_excused, "{keys} {further}");
         assert_eq!(fails, !is_excused, "{keys} {further}");
     }
 }
@@ -285,7 +285,7 @@ fn a_made_up_tag_is_an_excuse_and_an_unread_folder_is_none() {
         (1, 1),
         &format!("a: {{{DATABASE}@}}"),
         &[
-            ("], image: 'postgres:${V}'", &[]),
+            ("], image: 'postgres:${V}'", &[InventedValue]),
             ("], image: 'postgres:18', env_file: a.env", &[UnknownLoss]),
             (
                 ", '/srv/b:/backups', './a:/docker-entrypoint-initdb.d'], image: 'postgres:18'",
@@ -342,16 +342,15 @@ fn a_made_up_value_excuses_only_the_option_that_has_it() {
 
 #[test]
 fn the_first_line_names_each_service_that_was_replaced() {
-    for (key, start) in [
-        ("env_file: a.env", "Falta `a.env`: sem ele, o programa de banco"),
-        ("command: '${START}'", "O programa de banco falhou"),
-    ] {
+    for (key, request) in
+        [("env_file: a.env", "forneça `a.env`"), ("command: '${START}'", "banco, que falhou aqui")]
+    {
         let services = format!(
             "banco: {{image: 'postgres:17', {key}, volumes: ['dados:/var/lib/postgresql/data']}}, \
              loja: {{image: ana/loja}}"
         );
-        let verdict = on((1, 1), &file(&services)).report().verdict(Level::Serious);
-        assert!(verdict.starts_with(start), "{verdict}");
+        let verdict = super::summary(&on((1, 1), &file(&services)));
+        assert!(verdict.starts_with("Inconclusivo") && verdict.contains(request), "{verdict}");
         assert!(verdict.contains("loja") && !verdict.contains("Nada a corrigir"), "{verdict}");
     }
 }
@@ -360,7 +359,7 @@ fn the_first_line_names_each_service_that_was_replaced() {
 fn a_failure_names_what_docker_reads_otherwise_than_it_looks() {
     let service = "a: {image: nginx, read_only: true, tmpfs: [/run], env_file: a.env}";
     let mut plan = Plan::new(file(service), (1, 1));
-    plan.read_files(&|_, _| Some("# OLD=1 # gone\nPLAIN=a#b\nMODE=fast # note\n".to_owned()));
+    plan.read_files(|_, _| Some("# OLD=1 # gone\nPLAIN=a#b\nMODE=fast # note\n".to_owned()));
     let rehearsal = whole(plan).expect("a good file");
     let message = &rehearsal.report().findings[0].message;
     assert!(message.contains("`tmpfs`") && message.contains("`MODE`"), "{message}");

@@ -58,11 +58,10 @@ fn a_missing_file_is_named_and_a_given_one_is_found_by_name_or_in_its_folder() {
             "services: {{proxy: {{image: nginx, ports: ['80:8080'], {keys}}}}}\n\
              configs: {{c: {{file: ./c.conf}}}}"
         );
-        let verdict = deployed(plan(&stack, &[])).report().verdict(rehearsal::Level::Serious);
-        assert!(verdict.starts_with(&format!("Falta `{missing}`")), "{verdict}");
-        assert!(!verdict.contains("culpa"), "{verdict}");
+        let verdict = super::summary(&deployed(plan(&stack, &[])));
+        assert!(verdict.contains(&format!("decidir: forneça `{missing}`.")), "{verdict}");
         let complete = deployed(plan(&stack, &[given]));
-        assert!(complete.report().excused.is_empty(), "{keys}");
+        assert!(super::excused(&complete).is_empty(), "{keys}");
         assert_eq!(complete.report().answering, ["proxy"], "{keys}");
     }
 }

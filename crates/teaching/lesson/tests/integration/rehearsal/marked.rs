@@ -12,7 +12,7 @@ fn mark<'a>(file: &'a str, key: &str) -> Option<&'a str> {
 }
 
 fn printed(report: &Report) -> String {
-    let mut lines = vec![report.verdict(Level::Serious)];
+    let mut lines = report.summary(Level::Serious);
     for entry in report.sections().into_iter().flat_map(|section| section.entries) {
         lines.extend(entry.sentences);
         lines.extend(entry.fix.map(|fix| fix.diff.clone()));

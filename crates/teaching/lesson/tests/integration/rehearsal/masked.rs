@@ -7,7 +7,7 @@ fn plan(service: &str, variables: &[(&str, &str)]) -> Plan {
     let rest = "secrets: {key: {file: key.txt}}";
     let mut plan = Plan::new(format!("services:\n  a: {{{service}}}\n{rest}\n"), (1, 1));
     plan.take_variables(variables.iter().map(|(name, value)| ((*name).into(), (*value).into())));
-    plan.read_files(&|_, path| {
+    plan.read_files(|_, path| {
         Some(if path == "key.txt" { "hunter2-key\n" } else { "OTHER=hunter2\n" }.to_owned())
     });
     plan

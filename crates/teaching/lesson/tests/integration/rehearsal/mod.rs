@@ -11,10 +11,11 @@ mod marked;
 mod masked;
 mod planted;
 mod spread;
+mod verdicts;
 
 use lesson::rehearse::{self, whole};
 use lesson::work::UserInput;
-use rehearsal::{Code, Finding, Level, Plan, Progress, Rehearsal};
+use rehearsal::{Cause, Code, Finding, Level, Plan, Progress, Rehearsal};
 
 fn stack(name: &str) -> String {
     input(&format!("{name}.yml"))
@@ -46,6 +47,16 @@ fn fixed(mut rehearsal: Rehearsal) -> Rehearsal {
 /// The findings that a reader is shown, but for prices and assumptions.
 fn weighty(rehearsal: &Rehearsal) -> impl Iterator<Item = &Finding> {
     rehearsal.report().findings.iter().filter(|it| it.is_open() && it.level < Level::TradeOff)
+}
+
+/// The services that got a stand-in because the lab may be to blame.
+fn excused(rehearsal: &Rehearsal) -> Vec<&str> {
+    let replaced = rehearsal.report().findings.iter().filter(|it| it.cause == Cause::Replaced);
+    replaced.filter(|it| it.is_undecided()).map(|it| it.service.as_str()).collect()
+}
+
+fn summary(rehearsal: &Rehearsal) -> String {
+    rehearsal.report().summary(Level::Serious).join("\n")
 }
 
 fn first(rehearsal: &Rehearsal, code: Code) -> &Finding {
@@ -114,9 +125,14 @@ fn the_label_of_a_fix_fits_those_that_the_service_has() {
         let rehearsal = fixed(on((3, 3), text));
         rehearsal.report().findings[0].fix.clone().expect("a cure").diff
     };
-    assert!(fix(&with("a=b")).contains("traefik.swarm.lbswarm=true"));
-    assert!(fix(&with("traefik.docker.network=a")).contains("traefik.docker.lbswarm=true"));
-    assert!(fix(&(with("a=b") + "      endpoint_mode: dnsrr\n")).contains("dnsrr"));
+    let cases = [
+        (with("a=b"), "traefik.swarm.lbswarm=true"),
+        (with("traefik.docker.network=a"), "traefik.docker.lbswarm=true"),
+        (with("a=b") + "      endpoint_mode: dnsrr\n", "dnsrr"),
+    ];
+    for (text, wanted) in test_support::sweep::sample(1, cases) {
+        assert!(fix(&text).contains(wanted), "{wanted}");
+    }
     let beside = |label: &str| with(&format!("traefik.docker.network=a\n        - {label}=true"));
     assert_eq!(found(&on((3, 3), &beside("traefik.docker.lbswarm"))), [""; 0]);
     assert_eq!(found(&on((3, 3), &beside("traefik.swarm.lbswarm"))), ["no-answer:site"]);

@@ -122,7 +122,7 @@ fn an_app_is_excused_only_if_its_database_is() {
                 volumes: ['./themes:/var/www/html/wp-content/themes']}";
     for (keys, excused) in [("", 0), ("env_file: db.env", 2)] {
         let rehearsal = deployed(&format!("{blog}, db: {{image: mysql, {keys}}}"));
-        assert_eq!(rehearsal.report().excused.len(), excused, "{keys}");
+        assert_eq!(super::excused(&rehearsal).len(), excused, "{keys}");
     }
 }
 

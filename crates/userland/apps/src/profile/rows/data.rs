@@ -96,6 +96,8 @@ pub(crate) static POSTGRES: Profile = Profile {
         Keeps(PGDATA, One)
             .by(POSTGRES_IMAGE)
             .when(All(&[Not(&Word("-D")), Any(&[Before(&[18]), Set(&["PG_MAJOR"])])])),
+        Database.by(POSTGRES_MANUAL),
+        NoPassword.by(POSTGRES_MANUAL).when(Is(AUTH_METHOD, &["trust"])),
         Disposable(BESIDE_DATA).by(POSTGRES_MANUAL),
         AnyWord(&["POSTGRES_PASSWORD*", "POSTGRES_USER*", "POSTGRES_DB*"]).by(POSTGRES_ENTRY),
     ],
@@ -106,6 +108,14 @@ const MYSQL_OLD_IMAGE: Source = File("docker-library/mysql", "9ed73fdd", "8.0/Do
 /// The commit of [`MYSQL_OLD_IMAGE`] moved the plain tags from Debian to Oracle Linux.
 const ON_ORACLE_LINUX: Condition =
     Any(&[Since(&[8, 0, 29]), All(&[Since(&[5, 7, 38]), Before(&[8])])]);
+const HAS_ROOT_PASSWORD: Condition = Any(&[
+    Set(&["MYSQL_ROOT_PASSWORD"]),
+    Set(&["MYSQL_ROOT_PASSWORD_FILE"]),
+    Set(&["MYSQL_RANDOM_ROOT_PASSWORD"]),
+    Set(&["MARIADB_ROOT_PASSWORD"]),
+    Set(&["MARIADB_ROOT_PASSWORD_FILE"]),
+    Set(&["MARIADB_RANDOM_ROOT_PASSWORD"]),
+]);
 const MYSQL_ENTRY: Source = File("docker-library/mysql", "7f30fdb0", "docker-entrypoint.sh");
 const MYSQL_MANUAL: Source = File("docker-library/docs", "c4a9ba41", "mysql/content.md");
 const DATADIR: Variable = Variable("--datadir", "/var/lib/mysql");
@@ -217,6 +227,10 @@ pub(crate) static MYSQL: Profile = Profile {
             .by(MYSQL_MANUAL)
             .when(IS_UNICODE),
         Configuration(OPTION_FILES).by(MYSQL_IMAGE),
+        Database.by(MYSQL_ENTRY),
+        NoPassword
+            .by(MYSQL_ENTRY)
+            .when(All(&[Set(&["MYSQL_ALLOW_EMPTY_PASSWORD"]), Not(&HAS_ROOT_PASSWORD)])),
         Keeps(DATADIR, One).by(MYSQL_IMAGE).when(LONE_SQL),
         Disposable(BESIDE_DATA).by(MYSQL_MANUAL),
         AnyWord(&["MYSQL_ROOT_PASSWORD*", "MYSQL_PASSWORD*", "MYSQL_USER*", "MYSQL_DATABASE*"])
@@ -292,6 +306,14 @@ pub(crate) static MARIADB: Profile = Profile {
             .by(MARIADB_ENTRY),
         Options(SQL_OPTIONS).by(Model),
         Configuration(OPTION_FILES).by(MARIADB_IMAGE),
+        Database.by(MARIADB_ENTRY),
+        NoPassword.by(MARIADB_ENTRY).when(All(&[
+            Any(&[
+                Set(&["MYSQL_ALLOW_EMPTY_PASSWORD"]),
+                Set(&["MARIADB_ALLOW_EMPTY_ROOT_PASSWORD"]),
+            ]),
+            Not(&HAS_ROOT_PASSWORD),
+        ])),
         Keeps(DATADIR, One).by(MARIADB_IMAGE).when(LONE_SQL),
         Disposable(BESIDE_DATA).by(MARIADB_IMAGE),
         AnyWord(&["MYSQL_ROOT_PASSWORD*", "MYSQL_PASSWORD*", "MYSQL_USER*", "MYSQL_DATABASE*"])
@@ -395,6 +417,12 @@ pub(crate) static MONGO: Profile = Profile {
         Options(&["mongod", "--port", "--dbpath", "--bind_ip*", "--*auth"]).by(Model),
         Options(&["--replSet", "--quiet", "--version"]).by(Model),
         Configuration(&["/etc/mongo*", "*.conf", "*key*", "*.pem"]).by(MONGO_ENTRY),
+        Database.by(MONGO_MANUAL),
+        NoPassword.by(MONGO_MANUAL).when(Not(&Any(&[
+            Word("--auth"),
+            Set(&["MONGO_INITDB_ROOT_USERNAME"]),
+            Set(&["MONGO_INITDB_ROOT_USERNAME_FILE"]),
+        ]))),
         Keeps(DBPATH, One).by(MONGO_IMAGE).when(All(&[HOLDS_DOCUMENTS, Not(&MONGO_FILE)])),
         Clusters.by(MONGO_REPLICATION).when(Set(&["--replSet"])),
         Disposable(BESIDE_DATA).by(MONGO_MANUAL),
@@ -475,6 +503,13 @@ pub(crate) static REDIS: Profile = Profile {
         MayKeep(DUMPS, One)
             .by(REDIS_SETTINGS)
             .when(All(&[LONE_REDIS, Not(&Any(&[APPENDS, NEVER_SAVES, EVICTS]))])),
+        Database.by(REDIS_MANUAL),
+        NoPassword.by(REDIS_MANUAL).when(Not(&Any(&[
+            Set(&["--requirepass"]),
+            Set(&["--user"]),
+            Set(&["VALKEY_EXTRA_FLAGS"]),
+            Is(Variable("--protected-mode", ""), &["yes"]),
+        ]))),
         HoldsKeys.by(REDIS_SETTINGS).when(LONE_REDIS),
         Disposable(&["/data"]).by(REDIS_SETTINGS).when(LONE_REDIS),
         Disposable(&["/usr/local/etc/*", "/etc/*", "*.conf", "/var/log*"]).by(REDIS_MANUAL),
@@ -556,6 +591,8 @@ static MEMCACHED: Profile = Profile {
     images: &["memcached"],
     facts: &[
         Tools(&[]).by(MEMCACHED_IMAGE),
+        Database.by(MEMCACHED_MAIN),
+        NoPassword.by(MEMCACHED_MAIN).when(Not(&Any(&[Word("-S"), Word("--enable-sasl")]))),
         HoldsKeys.by(MEMCACHED_MAIN),
         WritesNoMore.by(MEMCACHED_MAIN),
         Ipv6(true).by(MEMCACHED_MAIN),
