@@ -29,6 +29,8 @@ use support::Rc;
 
 /// Frames that one thread may have.
 const DEEPEST: usize = 2_000;
+/// Of those, the [`Frame::Nested`]. Each holds its own copy of a command, which may take 8 MB.
+const MAX_NESTED: usize = 32;
 
 impl Shell {
     /// Lets a thread's top frame go on once.
@@ -49,6 +51,7 @@ impl Shell {
                 || matches!(
                     frame,
                     Frame::Negate
+                        | Frame::Nested
                         | Frame::Timed(_)
                         | Frame::Lent(_)
                         | Frame::Sudo(_)
@@ -65,6 +68,7 @@ impl Shell {
             Frame::List { list, at, condition } => self.list(id, thread, list, at, condition),
             Frame::Item { list, item, at } => self.item(id, thread, list, item, at),
             Frame::Negate => thread.env.status = i32::from(thread.env.status == 0),
+            Frame::Nested => {}
             Frame::WaitedForAll => thread.env.status = 0,
             Frame::Timed(since) => {
                 let text = super::run::times(self.now.since_us(since));
@@ -406,7 +410,8 @@ impl Shell {
     /// everything under way ends with bash's words for it, which it has when told of a limit
     /// (`FUNCNEST`); without one its memory overflows.
     pub(crate) fn too_deep(&mut self, thread: &mut Thread, what: &str) -> bool {
-        let deep = thread.frames.len() > DEEPEST;
+        let nested = thread.frames.iter().filter(|frame| matches!(frame, Frame::Nested)).count();
+        let deep = thread.frames.len() > DEEPEST || nested >= MAX_NESTED;
         if deep {
             self.complain(thread, format!("maximum {what} nesting level exceeded"));
             unwind(thread, 1);

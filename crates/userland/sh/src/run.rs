@@ -188,10 +188,11 @@ impl Shell {
                 }
                 Flow::Eval(text) => {
                     let fds = run.fds.clone();
-                    let own = run.words.first().is_some_and(|name| name == "eval");
                     let words = run.words.clone();
                     self.finish(thread, *run, 0);
-                    if !self.too_deep(thread, if own { "eval" } else { "source" }) {
+                    let name = words.first().filter(|name| *name != ".");
+                    if !self.too_deep(thread, name.map_or("source", String::as_str)) {
+                        thread.frames.push(Frame::Nested);
                         enter_source(thread, &words);
                         let saved = std::mem::replace(&mut thread.fds, fds);
                         thread.frames.push(Frame::Restore(saved));

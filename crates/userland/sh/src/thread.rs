@@ -91,6 +91,8 @@ pub(crate) enum Frame {
         at: u32,
     },
     Negate,
+    /// Marks a text that runs inside a command, as for `eval`, `env` or `xargs`.
+    Nested,
     /// Ends a `wait` without operands, which succeeds whatever became of the jobs.
     WaitedForAll,
     /// Says how long the pipeline took that began then.
@@ -285,6 +287,7 @@ impl Frame {
             Self::List { .. }
             | Self::Item { .. }
             | Self::Negate
+            | Self::Nested
             | Self::WaitedForAll
             | Self::Timed(_)
             | Self::Status(_)

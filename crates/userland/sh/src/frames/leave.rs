@@ -50,6 +50,7 @@ fn give_back(thread: &mut Thread, frame: Frame) -> bool {
         Frame::List { .. }
         | Frame::Item { .. }
         | Frame::Negate
+        | Frame::Nested
         | Frame::WaitedForAll
         | Frame::Timed(_)
         | Frame::Status(_)

@@ -7,6 +7,7 @@
 use super::Job;
 use os::getopt::{Args, Opt};
 use os::options;
+use std::collections::BTreeMap;
 
 /// Long options of all five tools. `_` changes nothing here, nor does `p` with its value.
 const ACCOUNT: &[Opt] = options! {
@@ -83,7 +84,13 @@ impl Job<'_> {
         let names = self.name != "id" || args.has("-n");
         let whole = !names && args.given.is_empty();
         let shown = |list: &str, ids: &[u32]| {
-            let one = |id: &u32| match self.name_of(list, *id) {
+            // The first line with a number names it.
+            let rows = self.rows(list);
+            let mut known = BTreeMap::from([("0", "root")]);
+            known.extend(rows.iter().rev().map(|row| (field(row, 2), field(row, 0))));
+            let name_of =
+                |id: String| known.get(&*id).map_or(id.clone(), |name| (*name).to_owned());
+            let one = |id: &u32| match name_of(id.to_string()) {
                 name if names => name,
                 name if whole && name != id.to_string() => format!("{id}({name})"),
                 _ => id.to_string(),
