@@ -91,6 +91,7 @@ impl Workbench {
             parent,
             interactive,
             more: String::new(),
+            is_discarding: false,
         };
         let from = open.place();
         open.sessions.insert(id, session);
