@@ -21,3 +21,6 @@ pub mod scope;
 pub use derived::Derived;
 pub use fnv::{Fnv, fnv, fnv32};
 pub use rc::Rc;
+
+/// The most bytes that a text may grow to when it is unpacked or its values are filled in.
+pub const MAX_EXPANDED: usize = 8 << 20;

@@ -49,10 +49,12 @@ fn needed_bytes(entry: &Entry<'_>, path: &str, room: &mut Room) -> Result<Vec<u8
         // A video beside the work makes a student's archive large, so only its growth is limited.
         return entry.read(MAX_EACH + entry.packed_size(), room);
     }
+    // Reading a lesson costs far more for each byte than reading a work.
+    let most = if has_ending(&entry.path, "md") { support::MAX_EXPANDED } else { MAX_EACH };
     match entry.first_bytes() {
         // The teacher is told what is wrong with a file that is named as a work.
         Some(first) if is_binary(&first) && !has_ending(&entry.path, "json") => Ok(first),
-        Some(_) | None => entry.read(MAX_EACH, room),
+        Some(_) | None => entry.read(most, room),
     }
 }
 

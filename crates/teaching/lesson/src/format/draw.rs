@@ -12,6 +12,7 @@ use crate::format::lesson::FREE;
 use lesson_text::header::list;
 use lesson_text::lines::{At, Placed, lines, runs};
 use locale::say;
+use support::MAX_EXPANDED;
 
 /// A name with its drawn value.
 pub type Drawn = (String, String);
@@ -170,6 +171,7 @@ fn condition_in(line: &str, number: u32) -> Option<Guard<'_>> {
 }
 
 /// The text for one learner: values in place of their names, and only the blocks whose `if` holds.
+/// Beyond [`MAX_EXPANDED`] the names stay.
 #[must_use]
 pub fn filled(text: &str, drawn: &[Drawn]) -> String {
     let mut out = String::new();
@@ -185,7 +187,8 @@ pub fn filled(text: &str, drawn: &[Drawn]) -> String {
                 (Some(true), 1) => run.first().map_or("", |fence| fence.2),
                 (Some(true) | None, _) => line,
             };
-            out += &if *at == At::Front { line.to_owned() } else { put(line, drawn) };
+            let stays = *at == At::Front || out.len() > MAX_EXPANDED;
+            out += &if stays { line.to_owned() } else { put(line, drawn) };
             out.push('\n');
         }
     }

@@ -255,9 +255,14 @@ impl Lesson {
         };
         if !lesson.draws.is_empty() {
             draw::lint(&text, &mut lesson.draws, &mut found);
-            lesson.drawn = draw::values(&lesson.draws, seed);
-            lesson.source = Some(whole.to_owned());
-            text = draw::filled(&text, &lesson.drawn);
+            let drawn = draw::values(&lesson.draws, seed);
+            text = draw::filled(&text, &drawn);
+            if text.len() > support::MAX_EXPANDED {
+                let message = say!("finding.draw.too-large", most = support::MAX_EXPANDED >> 20);
+                found.error(lesson.draws[0].place, "E127", message, "");
+                return (lesson, found.finish());
+            }
+            (lesson.drawn, lesson.source) = (drawn, Some(whole.to_owned()));
         }
         let text = &text;
         let (title, sections) = sections(text.get(offset..).unwrap_or(""), &attached);

@@ -4,9 +4,6 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use locale::say;
 
-/// A link unpacks to so many bytes at most.
-pub(crate) const MAX: usize = 8 << 20;
-
 /// Why a text is no work.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WorkError {
@@ -40,6 +37,6 @@ pub fn pack(begin: &str, text: &str) -> String {
 pub fn unpack(packed: &str) -> Result<String, WorkError> {
     let damaged = |error: &dyn std::fmt::Display| WorkError::Damaged(error.to_string());
     let packed = URL_SAFE_NO_PAD.decode(packed).map_err(|e| damaged(&e))?;
-    let text = miniz_oxide::inflate::decompress_to_vec_with_limit(&packed, MAX);
+    let text = miniz_oxide::inflate::decompress_to_vec_with_limit(&packed, support::MAX_EXPANDED);
     String::from_utf8(text.map_err(|e| damaged(&e))?).map_err(|e| damaged(&e))
 }

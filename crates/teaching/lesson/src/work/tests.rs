@@ -1,7 +1,6 @@
 //! Tests of works as files, links and scripts.
 
 use super::*;
-use crate::format::link::MAX;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
@@ -149,7 +148,7 @@ fn rubbish_is_an_error_with_a_reason() {
         "acts":[{"t":9,"d":"h"},{"t":3,"d":"h"}]}"#;
     assert!(matches!(Work::from_text(back), Err(WorkError::Damaged(_))));
     // a megabyte of zeros packs well: what it unpacks to is bounded
-    let bomb = miniz_oxide::deflate::compress_to_vec(&vec![b' '; MAX + 1], 9);
+    let bomb = miniz_oxide::deflate::compress_to_vec(&vec![b' '; support::MAX_EXPANDED + 1], 9);
     let bomb = URL_SAFE_NO_PAD.encode(bomb);
     assert!(matches!(Work::from_link(&bomb), Err(WorkError::Damaged(_))));
 }

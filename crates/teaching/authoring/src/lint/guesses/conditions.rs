@@ -71,11 +71,14 @@ pub(super) fn look(blocks: &[Block<'_>], machines: &[String], review: &mut Revie
     }
 }
 
+/// Without a bound, each condition of a long line would search all the others.
+const MAX_SUBJECT_WORDS: usize = 12;
+
 fn meant(condition: &[&str], machines: &[String]) -> Option<Beginning> {
     if let ["service", name, "tasks" | "runs" | "running", "on", ..] = condition {
         return Some(Beginning { replaced: 4, text: format!("service {name} nodes ==") });
     }
-    let sign = condition.iter().position(|word| is_sign(word))?;
+    let sign = condition.iter().take(MAX_SUBJECT_WORDS).position(|word| is_sign(word))?;
     let subject = &condition[..sign];
     let is_number = condition.get(sign + 1)?.starts_with(|c: char| c.is_ascii_digit() || c == '{');
     let text = match members(subject).filter(|_| is_number) {

@@ -17,15 +17,19 @@ use rehearsal::Code;
 /// The words that stand before a line's first condition.
 const MODES: [&str; 6] = ["within", "stable", "keep", "never", "quiet", "during"];
 
+/// Judging a line costs the square of its conditions.
+const MAX_CONDITIONS: usize = 1000;
+
 pub(super) struct Reader<'a> {
     tokens: &'a [(u32, Token)],
     at: usize,
     end: u32,
+    conditions: usize,
 }
 
 impl<'a> Reader<'a> {
     pub(super) fn new(tokens: &'a [(u32, Token)], end: u32) -> Self {
-        Self { tokens, at: 0, end }
+        Self { tokens, at: 0, end, conditions: 0 }
     }
 
     fn peek(&self) -> Option<&'a Token> {
@@ -225,6 +229,10 @@ impl<'a> Reader<'a> {
     }
 
     pub(super) fn condition(&mut self, feedback: bool) -> Result<Condition, Slip> {
+        self.conditions += 1;
+        if self.conditions > MAX_CONDITIONS {
+            return self.slip(say!("finding.check.too-many", most = MAX_CONDITIONS), String::new());
+        }
         let Some(word) = self.peek_word() else {
             return self.slip(
                 say!("finding.check.expected-claim"),
