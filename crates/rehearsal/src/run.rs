@@ -65,7 +65,7 @@ impl Run {
         let found = match &self.baseline {
             None => self.deploy().map_err(|refusal| self.setup.mask.quoted(&refusal))?,
             Some(baseline) => {
-                let trial = Trial::run(baseline, &self.faults[number - 1]);
+                let trial = Trial::run(baseline, &self.faults[number - 1])?;
                 self.report.trials.push(told::trial(&self.setup, &trial).masked(&self.setup.mask));
                 self.report.outages.add(&self.setup, &trial);
                 in_trial::findings(&self.setup, &trial)
@@ -92,7 +92,7 @@ impl Run {
     /// the next piece is another deployment.
     fn deploy(&mut self) -> Result<Vec<Finding>, String> {
         let setup = &mut self.setup;
-        let mut seen = baseline::watch(setup, deploy::deploy(setup, self.swarm.clone())?);
+        let mut seen = baseline::watch(setup, deploy::deploy(setup, self.swarm.clone())?)?;
         if replace_unconfigured(setup, &seen) || replace_excused(setup, &mut seen) {
             return Ok(Vec::new());
         }

@@ -177,11 +177,12 @@ impl Setup {
     }
 }
 
-/// Docker's refusal, and the made-up variables whose values it quotes.
+/// Docker's refusal, and the made-up variables whose values it names.
 fn with_invented(refusal: String, plan: &Plan, variables: &Vars) -> String {
     let mut names = Vec::from_iter(variables.keys().map(String::as_str));
     names.retain(|name| {
-        !plan.variables.contains_key(*name) && refusal.contains(&format!("{:?}", variables[*name]))
+        !plan.variables.contains_key(*name)
+            && refusal.split([' ', '"']).any(|word| word == variables[*name])
     });
     if names.is_empty() {
         return refusal;

@@ -4,6 +4,7 @@
 use crate::diagnosis::observation::{Observed, Status, Watch};
 use crate::read::data::{self, Data};
 use crate::read::setup::Setup;
+use crate::trials::budget::Budget;
 use crate::trials::testbed::Testbed;
 use api::{SECOND_US, TaskState};
 use std::ops::{Deref, DerefMut};
@@ -39,10 +40,13 @@ pub(crate) struct Baseline {
 }
 
 /// Advances the lab until each service either runs steadily or has clearly failed.
-pub(crate) fn watch(setup: &Setup, mut testbed: Testbed) -> Baseline {
+pub(crate) fn watch(setup: &Setup, mut testbed: Testbed) -> Result<Baseline, String> {
     let names = setup.services.iter().map(|service| service.full_name.clone());
     let mut watch = Watch::new(names, testbed.workbench.now());
-    while watch.advance(&mut testbed) {}
+    let budget = Budget::start(&testbed);
+    while watch.advance(&mut testbed) {
+        budget.check(&testbed)?;
+    }
     let mut services = Vec::new();
     for (declared, observed) in setup.services.iter().zip(watch.finish(&testbed, &[])) {
         let has_listened = declared.stand_in.is_none() && !observed.listened.is_empty();
@@ -53,7 +57,7 @@ pub(crate) fn watch(setup: &Setup, mut testbed: Testbed) -> Baseline {
             observed,
         });
     }
-    Baseline { services, testbed }
+    Ok(Baseline { services, testbed })
 }
 
 fn places(testbed: &Testbed, name: &str) -> Vec<(u64, String)> {

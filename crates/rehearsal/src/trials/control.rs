@@ -69,6 +69,6 @@ fn crashes_with(
     testbed
         .run(&format!("docker service update -d {at_once} {no_rollback} {flags} {name}"))
         .ok()?;
-    let after = baseline::watch(setup, testbed);
+    let after = baseline::watch(setup, testbed).ok()?;
     Some(matches!(after.services[service.at].status, Status::Fails(Cause::Crashes, _)))
 }

@@ -2,6 +2,7 @@
 
 use crate::diagnosis::endpoints::Endpoint;
 use crate::trials::baseline::{Baseline, Service};
+use crate::trials::budget::Budget;
 use crate::trials::fault::{Fault, Outage, ServiceFault};
 use crate::trials::proxy::PROXY;
 use crate::trials::testbed::{Alive, Replay, Testbed};
@@ -88,8 +89,9 @@ impl<'a> Seen<'a> {
 }
 
 impl<'a> Trial<'a> {
-    pub(crate) fn run(baseline: &'a Baseline, fault: &'a Fault) -> Self {
+    pub(crate) fn run(baseline: &'a Baseline, fault: &'a Fault) -> Result<Self, String> {
         let mut testbed = baseline.testbed.clone();
+        let budget = Budget::start(&testbed);
         let seen = baseline.running().map(|service| Seen::new(fault, &testbed, service)).collect();
         fault.strike(baseline, &mut testbed, "");
         let mut trial = Self { baseline, fault, testbed, seen, is_cut_short: false };
@@ -102,6 +104,7 @@ impl<'a> Trial<'a> {
                 traffic.send(&mut testbed.workbench);
             }
             testbed.workbench.advance(TICK_US);
+            budget.check(testbed)?;
             let replies = testbed.workbench.take_replies();
             let now = testbed.workbench.now();
             let has_changed = revision.replace(testbed.workbench.view().revision) != revision;
@@ -125,7 +128,7 @@ impl<'a> Trial<'a> {
                 is_at_rest = trial.is_at_rest();
             }
             if let Some(end) = watch.tick(is_at_rest, good_us) {
-                return Self { is_cut_short: end == End::CutShort, ..trial };
+                return Ok(Self { is_cut_short: end == End::CutShort, ..trial });
             }
         }
     }

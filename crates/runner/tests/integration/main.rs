@@ -7,6 +7,7 @@ mod exam;
 mod grade;
 mod grade_report;
 mod guides;
+mod limits;
 mod notes;
 mod real;
 mod recovery;
