@@ -74,11 +74,11 @@ fn event(tail: &str, history: &[String]) -> Result<(String, usize), String> {
 
 /// Whether a text breaks off within a here-document: its lines are taken as they are.
 pub(crate) fn in_document(text: &str) -> bool {
-    open_document(text).is_some()
+    awaited_end(text).is_some()
 }
 
-/// The line that has begun that here-document.
-pub(crate) fn open_document(text: &str) -> Option<&str> {
+/// The word that would end that here-document.
+pub(crate) fn awaited_end(text: &str) -> Option<&str> {
     let mut lines = text.lines();
     while let Some(line) = lines.next() {
         let Some((_, end)) = line.split_once("<<").filter(|(_, end)| !end.starts_with('<')) else {
@@ -87,7 +87,7 @@ pub(crate) fn open_document(text: &str) -> Option<&str> {
         let end = end.trim_start_matches('-').split_whitespace().next().unwrap_or("");
         let end = end.trim_matches(['\'', '"', '\\', ';']);
         if !lines.by_ref().any(|line| line.trim_start_matches('\t') == end) {
-            return Some(line);
+            return Some(end);
         }
     }
     None

@@ -29,8 +29,6 @@ pub(crate) struct Session {
     pub(crate) interactive: bool,
     /// Lines typed before, kept by machine.
     pub(crate) more: String,
-    /// `more` is the first line of a refused here-document, whose other lines are thrown away.
-    pub(crate) is_discarding: bool,
 }
 
 /// A program the host runs.

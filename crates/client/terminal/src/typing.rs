@@ -24,6 +24,13 @@ pub(crate) fn is_too_long(command: &str) -> bool {
 }
 
 impl Workbench {
+    /// The word that ends the open here-document, if this further line gets it refused as too long.
+    #[must_use]
+    pub fn end_of_overlong_document(&self, machine: &str, line: &str) -> Option<String> {
+        let text = format!("{}\n{line}", self.unfinished(machine)?);
+        is_too_long(&text).then(|| history::awaited_end(&text))?.map(str::to_owned)
+    }
+
     /// One key.
     pub(crate) fn key(&mut self, machine: Machine, key: Key) {
         let Some(terminal) = self.terminals.get_mut(&machine) else { return };
@@ -203,7 +210,6 @@ impl Workbench {
         terminal.close_block(Some(130), now);
         if let Some(session) = terminal.top_mut() {
             session.more.clear();
-            session.is_discarding = false;
             if let Some(env) = session.shell.env_mut() {
                 env.set_status(130);
             }
@@ -317,12 +323,6 @@ impl Workbench {
         let now = self.now();
         let Some(terminal) = self.terminals.get_mut(&machine) else { return };
         terminal.view.choices.clear();
-        if let Some(session) = terminal.top_mut().filter(|session| session.is_discarding) {
-            if !history::in_document(&format!("{}\n{line}", session.more)) {
-                (session.more, session.is_discarding) = (String::new(), false);
-            }
-            return;
-        }
         let history = terminal.editor.history().to_vec();
         let more = terminal.top_mut().map(|s| std::mem::take(&mut s.more)).unwrap_or_default();
         if more.is_empty() && line.trim().is_empty() {
@@ -350,11 +350,6 @@ impl Workbench {
             terminal.display.note(api::note!("note.host.endless"));
             terminal.sync_block();
             terminal.close_block(Some(2), now);
-            // The rest of a paste is here already, but piped lines are still to come.
-            let first = history::open_document(&text).filter(|_| terminal.ahead.is_empty());
-            if let (Some(first), Some(session)) = (first, terminal.top_mut()) {
-                (session.more, session.is_discarding) = (first.to_owned(), true);
-            }
             terminal.ahead.clear();
             return;
         }

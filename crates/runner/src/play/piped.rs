@@ -55,7 +55,15 @@ pub(super) fn run(
             Some(Own::Verb(verb)) => {
                 session.carry_out(&Action::Verb(verb));
             }
-            None => typed(out, session, &line)?,
+            None => {
+                let end = session.workbench().end_of_overlong_document(&session.machine, &line);
+                typed(out, session, &line)?;
+                // The rest of a refused here-document is text, and must not run.
+                while let Some(end) = &end
+                    && let Some(line) = lines.next().transpose()?
+                    && line.trim_start_matches('\t') != end
+                {}
+            }
         }
         print(out, &lab_words::obey(session, &mut notes, WIDTH).rows)?;
         print_news(out, session, &mut notes)?;

@@ -54,7 +54,8 @@ fn drawn_values_and_alternatives_have_limits() {
 
 #[test]
 fn a_rehearsal_gives_up_a_program_that_never_rests() {
-    let stack = "services: {a: {image: alpine, command: sh -c 'while true; do echo x; done', deploy: {replicas: 3}}}";
+    let stack = "services: {a: {image: alpine, command: sh -c 'while true; do echo x; done', \
+                 deploy: {replicas: 3}}}";
     let meter = support::effort::Meter::start();
     let refusal =
         lesson::rehearse::whole(rehearsal::Plan::new(stack.into(), (1, 1))).err().unwrap();

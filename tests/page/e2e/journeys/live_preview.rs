@@ -38,7 +38,8 @@ fn a_good_save_opens_its_step_and_a_broken_one_shows_its_line_until_it_is_repair
     journey.wait_for_text("body", "A prévia não guarda")?;
     let kept = "const frame = document.body.appendChild(document.createElement('iframe')); \
         return Promise.all([frame.contentWindow.indexedDB.databases(), \
-        navigator.serviceWorker.getRegistrations(), Object.keys(frame.contentWindow.localStorage)])";
+        navigator.serviceWorker.getRegistrations(), \
+        Object.keys(frame.contentWindow.localStorage)])";
     ensure!(journey.script(kept, &json!([]))? == json!([[], [], []]));
     let site = fs::read_to_string(preview.folder.join("site/site.json"))?;
     ensure!(!site.contains("live-preview"), "the students' site has the preview");

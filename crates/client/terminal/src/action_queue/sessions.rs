@@ -91,7 +91,6 @@ impl Workbench {
             parent,
             interactive,
             more: String::new(),
-            is_discarding: false,
         };
         let from = open.place();
         open.sessions.insert(id, session);

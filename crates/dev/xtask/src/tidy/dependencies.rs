@@ -39,6 +39,7 @@ const OURS: &[(&str, &[&str])] = &[
             "host",
             "lesson-text",
             "os",
+            "yaml",
             "rehearsal",
             "course",
             "terminal",

@@ -79,8 +79,8 @@ impl Maker {
         machines
     }
 
-    /// `network inspect` lists only the containers of its own machine. If the page shows some, these
-    /// are the machines that have any.
+    /// `network inspect` lists only the containers of its own machine. If the page shows some,
+    /// these are the machines that have any.
     pub(super) fn hosts_in_output(&self, quoted: &Quoted) -> Vec<String> {
         if docker(&quoted.run) != Some(("network", "inspect"))
             || !quoted.shows.contains("Containers")

@@ -1,5 +1,5 @@
-//! Infers what a question with `[x]` marks leaves out: its id, its line in the check, and its answer
-//! in the solutions. Nothing is derived from its words, so rewording it keeps the saved answers.
+//! Infers what a question with `[x]` marks leaves out: its id, its line in the check, and its
+//! answer in the solutions. Nothing is derived from its words, so rewording keeps saved answers.
 
 use crate::checks::subject::Subject;
 use crate::format::ask::Ask;
