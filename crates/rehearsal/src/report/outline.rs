@@ -194,7 +194,8 @@ impl Report {
     }
 
     fn items_under(&self, heading: Option<Level>) -> Vec<Item<'_>> {
-        let all = self.findings.iter().enumerate();
+        // A reminder stands under the verdict.
+        let all = self.findings.iter().enumerate().filter(|(_, it)| it.cause != Cause::Reminder);
         let shown = all.filter(|(_, finding)| !finding.is_implied && finding.heading() == heading);
         shown.map(|(at, finding)| Item { finding, remedy: self.remedy(at) }).collect()
     }

@@ -413,7 +413,7 @@ fn running_nodes(service: &api::Service, swarm: &SwarmView) -> String {
         task.service_id == Some(service.id) && task.status.state == api::TaskState::Running
     });
     let nodes = tasks.filter_map(|task| swarm.node(task.node_id?));
-    node_list(nodes.filter(|node| node.status.state != NodeState::Down).map(|node| hostname(node)))
+    node_list(nodes.filter(|node| node.status.state != NodeState::Down).map(hostname))
 }
 
 /// The nodes that a service's constraints admit, whether or not they take tasks now.

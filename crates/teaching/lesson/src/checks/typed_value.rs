@@ -49,7 +49,7 @@ pub(super) fn placement(
         Cmp::Eq => Some(actual == typed),
         // `nodes != node4` is read as "it does not run on node4", wherever else it runs.
         Cmp::Ne => Some(actual.is_disjoint(&typed)),
-        _ => None,
+        Cmp::Lt | Cmp::Le | Cmp::Gt | Cmp::Ge | Cmp::Glob => None,
     }
 }
 
