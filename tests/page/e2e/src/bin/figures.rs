@@ -9,7 +9,6 @@ use e2e::live_preview::{LivePreview, lesson_of};
 use serde_json::{Value, json};
 use std::env;
 use std::path::{Path, PathBuf};
-use std::time::Instant;
 
 /// Remembers when there is a field to type into, milliseconds after the page was asked for.
 const READY: &str = "new MutationObserver((_, watch) => { \
@@ -177,15 +176,17 @@ fn saves_to_steps() -> Result<Vec<f64>> {
     let preview = LivePreview::start(&lesson)?;
     let journey = Journey::start()?;
     journey.open_address(&preview.address)?;
+    let now =
+        || journey.script("return performance.now()", &json!([]))?.as_f64().context("no time");
     let mut took = Vec::new();
     for step in (1..=8).rev() {
         journey.wait_for_text(".live-preview summary", "Tudo validado")?;
         let edit = format!("Texto {step}.");
         lesson = lesson.replace(&format!("Passo {step}."), &edit);
-        let start = Instant::now();
+        let start = now()?;
         preview.save(&lesson)?;
         journey.wait_for_text("[data-step-state=current]", &edit)?;
-        took.push(start.elapsed().as_secs_f64() * 1000.0);
+        took.push(now()? - start);
     }
     Ok(took)
 }
