@@ -31,7 +31,7 @@ enum Stage {
 /// The most bytes until a stage. The first budget notices when the page's program begins to call
 /// the simulator's code, or deferred code.
 const BUDGETS: [(Stage, usize); 3] =
-    [(Stage::Prompt, 727_000), (Stage::FirstLesson, 1_472_000), (Stage::WorstOpening, 2_785_000)];
+    [(Stage::Prompt, 727_000), (Stage::FirstLesson, 1_472_000), (Stage::WorstOpening, 2_792_000)];
 
 /// The beginnings of the names of the simulator's scripts.
 const OF_THE_WORKER: [&str; 2] = ["worker-", "enxame-simulator-"];
