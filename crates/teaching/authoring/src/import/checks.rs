@@ -30,7 +30,7 @@ impl Maker {
         let known = rejections(&before);
         if let Some(error) = rejections(&after).iter().find(|error| !known.contains(error)) {
             // The author's tasks probably ran, so the step must not wait for these to fail.
-            found.retain(|change| !change.condition.starts_with(SOON));
+            found.retain(|change| !change.condition.contains(SOON));
             let message = say!("import.rejected", error);
             self.leave(line, "I303", message, say!("import.other-output.help"));
         }
@@ -40,7 +40,7 @@ impl Maker {
         let stacks = |workbench| facts(Kind::Stack, workbench).unwrap_or_default().len();
         let has_typed_settings = stacks(&after) <= stacks(&before);
         found.retain(|change| {
-            let is_setting = change.weight == Weight::Detail && !change.condition.starts_with(SOON);
+            let is_setting = change.weight == Weight::Detail && !change.condition.contains(SOON);
             Some(change.weight) == weight
                 || is_setting && has_typed_settings
                 || change.condition.ends_with(ROLLED_BACK)

@@ -237,8 +237,7 @@ impl Findings<'_> {
         if is_replicated && !vacated.is_empty() && view.running >= count {
             return self.moved_tasks(service, &vacated, count);
         }
-        let old = pair.old.as_ref().and_then(Fact::swarm_service);
-        let was_short = old.is_some_and(|old| old.running < old.desired);
+        let was_short = was_short(pair);
         if is_replicated && pair.changed(".Spec.Mode", "").is_none() {
             self.new_hosts(service, is_reconfigured || was_short);
         }
@@ -253,12 +252,14 @@ impl Findings<'_> {
     }
 
     fn converged(&mut self, service: &Service<'_>, count: u64, was_short: bool) {
-        let Service { name, subject, .. } = service;
+        let Service { pair, name, subject, .. } = service;
         // `replicas` also counts the tasks that a student may have on a node that is down.
         let nodes = facts(Kind::Node, self.after).unwrap_or_default();
         let is_any_down = nodes.iter().any(|node| node.field("status").as_deref() == Some("Down"));
         let column = if is_any_down { "running" } else { "replicas" };
-        let condition = format!("{SOON} service {name} {column} == {count}/{count}");
+        // A line that held before the step would be listed as done from its start.
+        let quiet = if pair.changed(column, "").is_none() { "quiet " } else { "" };
+        let condition = format!("{quiet}{SOON} service {name} {column} == {count}/{count}");
         let sentence = say!("draft.service.converged", subject, count);
         let topic = was_short.then(|| Topic::Recovery(name.clone()));
         self.found.push(Statement { topic, ..Statement::new(Main, condition, sentence) });
@@ -285,7 +286,9 @@ impl Findings<'_> {
             NO_NODES => say!("draft.service.nowhere", subject),
             _ => say!("draft.service.nodes", subject, nodes),
         };
-        self.add(Main, format!("{SOON} service {name} nodes == {nodes}"), sentence);
+        // A service that lacked tasks may be repaired on other nodes too.
+        let weight = if was_short(pair) { Optional } else { Main };
+        self.add(weight, format!("{SOON} service {name} nodes == {nodes}"), sentence);
     }
 
     /// Scaling, for a text that leaves the number to the student.
@@ -389,6 +392,10 @@ impl Findings<'_> {
             self.add(Optional, condition, say!("draft.service.kept", subject));
         }
     }
+}
+
+fn was_short(pair: &Pair<'_>) -> bool {
+    pair.old.as_ref().and_then(Fact::swarm_service).is_some_and(|old| old.running < old.desired)
 }
 
 /// The words of a check line for the tasks that serve a service now.
