@@ -110,7 +110,8 @@ fn no_fix_makes_anything_worse() {
             }
             assert!(was.answering.iter().all(|it| is.answering.contains(it)), "{case}");
             assert!(ways_to_two_writers(new) <= ways_to_two_writers(&text), "{case}");
-            assert_eq!(new.matches('#').count(), text.matches('#').count(), "{case}");
+            let kept = new.matches('#').count() - new.matches("# Enxame: ").count();
+            assert_eq!(kept, text.matches('#').count(), "{case}");
             proven += 1;
         }
     }
