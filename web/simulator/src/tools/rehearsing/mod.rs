@@ -194,8 +194,8 @@ fn sections(rehearsal: &Rehearsal) -> Vec<Section> {
         Verdict::Undecided => Some(Level::Unknown),
         Verdict::Passed => None,
     };
-    let mut all = Vec::from_iter(report.summary(Level::Serious).into_iter().map(sentence));
-    level.unwrap_or(Level::Untested).name().clone_into(&mut all[0].level);
+    let level = level.unwrap_or(Level::Untested).name().to_owned();
+    let mut all = vec![Section { level, ..sentence(report.summary(Level::Serious).join(" ")) }];
     all.extend(report.unmatched.iter().map(|it| sentence(it.unmatched())));
     all.extend(report.sections().into_iter().map(|it| Section {
         is_open: it.entries.iter().any(|it| it.finding.level < Level::Untested),
