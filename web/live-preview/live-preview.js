@@ -63,7 +63,7 @@ async function open(file, step) {
   lessonList.value = file;
   showSteps();
   const answer = await fetch(`live-preview/work/${encodeURIComponent(file)}/${step}`).catch(() => {});
-  // A lesson that cannot be read has no work, and its errors are on their way.
+  // `follow` reports both causes: a stopped server, and a lesson that cannot be read.
   if (!answer?.ok) return;
   const [work, openWork] = await Promise.all([answer.text(), opener]);
   if (request === requests) openWork(work);
